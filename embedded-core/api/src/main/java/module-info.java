@@ -15,6 +15,12 @@ module io.clusterjar.core {
     exports io.clusterjar.simulation;
     exports io.clusterjar.simulation.client;
     exports io.clusterjar.simulation.plan;
+    exports io.clusterjar.access to
+            io.clusterjar.junit5,
+            io.clusterjar.spring;
+    exports io.clusterjar.internal.deployment to
+            io.clusterjar.junit5,
+            io.clusterjar.spring;
     exports io.clusterjar.internal to
             io.clusterjar.junit5,
             io.clusterjar.spring;

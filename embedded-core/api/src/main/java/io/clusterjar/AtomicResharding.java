@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.Resettable;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultScope;
 import io.clusterjar.internal.reshard.AtomicSlotMigration;
@@ -24,6 +25,12 @@ public final class AtomicResharding implements Fault {
     private final Consumer<ReshardProgress> progress;
     private volatile AtomicReshardStep step;
     private volatile boolean active = true;
+    private final Resettable reset = new Resettable() {
+        @Override
+        public void beforeNodesReset() {
+            release();
+        }
+    };
 
     AtomicResharding(
             EmbeddedCluster cluster,
@@ -44,6 +51,7 @@ public final class AtomicResharding implements Fault {
         migration.start(step);
         FaultScope scope = FaultScope.ofNodes(ActiveFault.Kind.MIGRATION, List.of(target.name()));
         cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, scope, () -> this);
+        cluster.internal().addResettable(reset);
         cluster.timeline().note(description());
     }
 
@@ -101,6 +109,7 @@ public final class AtomicResharding implements Fault {
     /** Unregisters a migration that has ended. */
     void release() {
         active = false;
+        cluster.internal().removeResettable(reset);
         cluster.launcher().ifOpen(() -> cluster.faultRegistry().remove(this));
     }
 

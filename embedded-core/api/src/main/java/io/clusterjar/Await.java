@@ -2,17 +2,17 @@ package io.clusterjar;
 
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.deployment.ConditionEvaluator;
-import io.clusterjar.internal.report.InlineState;
-import io.clusterjar.runtime.NodeRuntime;
+import io.clusterjar.internal.deployment.ClusterTopology;
+import io.clusterjar.internal.deployment.DeploymentTopology;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.deployment.Waiter;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,19 +35,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Await {
     /** The default timeout, 60 seconds. */
-    public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(60);
+    public static final Duration DEFAULT_DEADLINE = Waiter.DEFAULT_TIMEOUT;
 
     /** The maximum cluster time that {@link #fastForward()} skips in one wait, one hour. */
-    public static final Duration FAST_FORWARD_LIMIT = Duration.ofHours(1);
+    public static final Duration FAST_FORWARD_LIMIT = Waiter.FAST_FORWARD_LIMIT;
 
     private final RedisDeployment deployment;
-    private final Duration timeout;
-    private final boolean fastForward;
+    private final DeploymentTopology topology;
+    private final Waiter waiter;
 
-    Await(RedisDeployment deployment, Duration timeout, boolean fastForward) {
+    Await(RedisDeployment deployment, Waiter waiter) {
         this.deployment = deployment;
-        this.timeout = timeout;
-        this.fastForward = fastForward;
+        this.topology = deployment.internal().topology();
+        this.waiter = waiter;
     }
 
     /**
@@ -62,7 +62,7 @@ public final class Await {
         if (realTime.isZero() || realTime.isNegative()) {
             throw new IllegalArgumentException("realTime=" + Durations.format(realTime) + " must be positive");
         }
-        return new Await(deployment, TimeLimits.checkMagnitude("realTime", realTime), fastForward);
+        return new Await(deployment, waiter.atMost(TimeLimits.checkMagnitude("realTime", realTime)));
     }
 
     /**
@@ -74,7 +74,7 @@ public final class Await {
      * the timeout.
      */
     public Await fastForward() {
-        return new Await(deployment, timeout, true);
+        return new Await(deployment, waiter.fastForward());
     }
 
     /**
@@ -84,8 +84,8 @@ public final class Await {
      */
     public MasterAwait masterOf(String key) {
         Objects.requireNonNull(key, "key");
-        deployment.requireKeyIdentifiesMaster(key);
-        return new MasterAwait("master of key \"" + key + "\"", () -> deployment.masterOrNull(key));
+        topology.requireKeyIdentifiesMaster(key);
+        return new MasterAwait("master of key \"" + key + "\"", () -> topology.masterOrNull(key));
     }
 
     /**
@@ -95,11 +95,11 @@ public final class Await {
      */
     public MasterAwait masterNamed(String name) {
         Objects.requireNonNull(name, "name");
-        if (!(deployment instanceof EmbeddedSentinel)) {
+        if (topology.masterNames().isEmpty()) {
             throw new ClusterjarException(
                     "Cannot wait for the master named \"" + name + "\" without sentinels. Use masterOf(key).");
         }
-        return new MasterAwait("master \"" + name + "\"", () -> deployment.masterOrNull(name));
+        return new MasterAwait("master \"" + name + "\"", () -> topology.masterOrNull(name));
     }
 
     /**
@@ -109,9 +109,9 @@ public final class Await {
      * @throws ClusterjarException if the deployment has several masters and is not a cluster
      */
     public MasterAwait masterOfSlot(int slot) {
-        EmbeddedCluster.checkSlot(slot);
-        deployment.requireSlotIdentifiesMaster(slot);
-        return new MasterAwait("master of slot " + slot, () -> deployment.masterOfSlotOrNull(slot));
+        ClusterTopology.checkSlot(slot);
+        topology.requireSlotIdentifiesMaster(slot);
+        return new MasterAwait("master of slot " + slot, () -> topology.masterOfSlotOrNull(slot));
     }
 
     /** Returns the conditions on one node. */
@@ -125,7 +125,7 @@ public final class Await {
      * without cluster mode is OK while it is running.
      */
     public void clusterOk() {
-        waitFor("cluster_state:ok on every running node", deployment::clusterOk);
+        waiter.clusterOk();
     }
 
     /**
@@ -140,7 +140,7 @@ public final class Await {
      * {@code masterOf(key).isNot(master)} to wait for the failover of an isolated master.
      */
     public void converged() {
-        waitFor("the deployment to converge", deployment::converged);
+        waiter.waitFor("the deployment to converge", topology::converged);
     }
 
     /**
@@ -149,7 +149,7 @@ public final class Await {
      * masters as well. To ensure that a write survives a failover, call this before stopping the master.
      */
     public void replicated() {
-        waitFor("the replicas to catch up", deployment::runningAndReplicated);
+        waiter.waitFor("the replicas to catch up", topology::runningAndReplicated);
     }
 
     /**
@@ -169,20 +169,7 @@ public final class Await {
     public void until(String description, Condition condition) {
         Objects.requireNonNull(condition, "condition");
         Objects.requireNonNull(description, "description");
-        ConditionEvaluator evaluator = new ConditionEvaluator(condition);
-        try {
-            deployment.checkOpen();
-            requireMet("until " + description, InternalCalls.call(() -> runtime()
-                    .poll(evaluator, timeout, fastForwardLimit())));
-        } catch (AwaitTimeoutException e) {
-            Throwable last = evaluator.lastFailure();
-            if (last == null) {
-                throw e;
-            }
-            Throwable cause = InlineState.removeFrom(last); // The timeout's message has the state.
-            String text = cause instanceof AssertionError ? cause.getMessage() : cause.toString();
-            throw new AwaitTimeoutException(text + "\n" + e.getMessage(), cause);
-        }
+        waiter.poll(description, condition::holds);
     }
 
     /**
@@ -202,38 +189,6 @@ public final class Await {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while reading the result of a completed future", e);
-        }
-    }
-
-    /** Waits for a condition on node state. It is evaluated at safepoints, so it sees a consistent snapshot. */
-    void untilAtSafepoint(String description, BooleanSupplier condition) {
-        waitAtSafepoints("until " + description, condition);
-    }
-
-    private void waitFor(String description, BooleanSupplier condition) {
-        waitAtSafepoints("for " + description, condition);
-    }
-
-    private void waitAtSafepoints(String description, BooleanSupplier condition) {
-        deployment.checkOpen();
-        requireMet(description, InternalCalls.call(() -> runtime().await(condition, timeout, fastForwardLimit())));
-    }
-
-    private NodeRuntime runtime() {
-        return deployment.launcher().runtime();
-    }
-
-    private Duration fastForwardLimit() {
-        return fastForward && !deployment.usesRedisServer() ? FAST_FORWARD_LIMIT : Duration.ZERO;
-    }
-
-    private void requireMet(String description, boolean met) {
-        if (!met) {
-            String clusterLimit = fastForwardLimit().isZero()
-                    ? ""
-                    : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
-            throw new AwaitTimeoutException("Timed out after " + Durations.format(timeout) + clusterLimit + " waiting "
-                    + description + "\n" + InlineState.of(deployment));
         }
     }
 
@@ -280,9 +235,9 @@ public final class Await {
     /** Conditions on the master of a slot or of a Sentinel master name. */
     public final class MasterAwait {
         private final String subject;
-        private final Supplier<@Nullable ClusterNode> master;
+        private final Supplier<@Nullable Server> master;
 
-        private MasterAwait(String subject, Supplier<@Nullable ClusterNode> master) {
+        private MasterAwait(String subject, Supplier<@Nullable Server> master) {
             this.subject = subject;
             this.master = master;
         }
@@ -295,13 +250,13 @@ public final class Await {
                 hasReplicas = hasReplicas || !node.managedNode().startsAsMaster() || !node.isMaster();
             }
             String hint = hasReplicas ? "" : ". There is no replica to promote; configure replicas = 1";
-            return awaitMaster("the " + subject + " to change from " + old.name() + hint, node -> node != old);
+            return awaitMaster("the " + subject + " to change from " + old.name() + hint, node -> node != old.server());
         }
 
         /** Waits until {@code node} is the master, and returns it. */
         public ClusterNode is(ClusterNode node) {
             ClusterNode.requireIn(deployment, "node", node);
-            return awaitMaster("the " + subject + " to be " + node.name(), found -> found == node);
+            return awaitMaster("the " + subject + " to be " + node.name(), found -> found == node.server());
         }
 
         /** Waits until any running node is the master, and returns that node. */
@@ -309,14 +264,14 @@ public final class Await {
             return awaitMaster("a running " + subject, node -> true);
         }
 
-        private ClusterNode awaitMaster(String description, java.util.function.Predicate<ClusterNode> predicate) {
-            AtomicReference<@Nullable ClusterNode> found = new AtomicReference<>();
-            waitFor(description, () -> {
-                ClusterNode node = master.get();
+        private ClusterNode awaitMaster(String description, Predicate<Server> predicate) {
+            AtomicReference<@Nullable Server> found = new AtomicReference<>();
+            waiter.waitFor(description, () -> {
+                Server node = master.get();
                 found.set(node);
                 return node != null && predicate.test(node);
             });
-            return Objects.requireNonNull(found.get());
+            return deployment.nodeHandle(Objects.requireNonNull(found.get()));
         }
     }
 
@@ -330,46 +285,47 @@ public final class Await {
 
         /** Waits until the node is running. */
         public void isRunning() {
-            waitFor(node.name() + " to be running", node::isRunning);
+            waiter.waitFor(node.name() + " to be running", node::isRunning);
         }
 
         /** Waits until the node has crashed or stopped. */
         public void isDown() {
-            waitFor(node.name() + " to be down", () -> node.state() == NodeState.DOWN);
+            waiter.waitFor(node.name() + " to be down", () -> node.state() == NodeState.DOWN);
         }
 
         /** Waits until the node is a running master. */
         public void isMaster() {
-            waitFor(node.name() + " to be a master", () -> node.isRunning() && node.role() == NodeRole.MASTER);
+            waiter.waitFor(node.name() + " to be a master", () -> node.isRunning() && node.role() == NodeRole.MASTER);
         }
 
         /** Waits until the node is a running replica. */
         public void isReplica() {
-            waitFor(node.name() + " to be a replica", () -> node.isRunning() && node.role() == NodeRole.REPLICA);
+            waiter.waitFor(node.name() + " to be a replica", () -> node.isRunning() && node.role() == NodeRole.REPLICA);
         }
 
         /** Waits until the node is a replica of {@code master} and its replication link is up. */
         public void isReplicaOf(ClusterNode master) {
             ClusterNode.requireIn(deployment, "master", master);
-            waitFor(
+            waiter.waitFor(
                     node.name() + " to be a replica of " + master.name(),
                     () -> node.isRunning() && node.isLinkedTo(master));
         }
 
         /** Waits until the node reports {@code cluster_state:ok}. */
         public void isClusterOk() {
-            waitFor(node.name() + " to report cluster_state:ok", () -> node.isRunning() && node.isClusterOk());
+            waiter.waitFor(node.name() + " to report cluster_state:ok", () -> node.isRunning() && node.isClusterOk());
         }
 
         /** Waits until the node reports {@code cluster_state:fail}. */
         public void isClusterDown() {
-            waitFor(node.name() + " to report cluster_state:fail", () -> node.isRunning() && !node.isClusterOk());
+            waiter.waitFor(
+                    node.name() + " to report cluster_state:fail", () -> node.isRunning() && !node.isClusterOk());
         }
 
         /** Waits until the node marks {@code other} as {@code FAIL}. */
         public void seesFailed(ClusterNode other) {
             ClusterNode.requireIn(deployment, "other", other);
-            waitFor(
+            waiter.waitFor(
                     node.name() + " to mark " + other.name() + " as FAIL",
                     () -> node.isRunning() && node.seesFailed(other));
         }

@@ -1,5 +1,7 @@
 package io.clusterjar;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Thrown when a wait times out. The message names the condition and summarises the nodes and faults.
  *
@@ -8,11 +10,21 @@ package io.clusterjar;
 public final class AwaitTimeoutException extends ClusterjarException {
     private static final long serialVersionUID = 1L;
 
-    AwaitTimeoutException(String message) {
+    /**
+     * Creates an exception with a message.
+     *
+     * @since 0.2.0
+     */
+    public AwaitTimeoutException(String message) {
         super(message);
     }
 
-    AwaitTimeoutException(String message, Throwable cause) {
+    /**
+     * Creates an exception with a message and an optional cause.
+     *
+     * @since 0.2.0
+     */
+    public AwaitTimeoutException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

@@ -2,7 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.net.Socket;
@@ -22,13 +22,13 @@ import java.util.Optional;
  */
 public final class ClientView implements Endpoint, AutoCloseable {
     private final RedisDeployment deployment;
-    private final String name;
+    private final ClientViews.View view;
     private final ViewPorts ports;
 
-    ClientView(RedisDeployment deployment, String name, ViewPorts ports) {
+    ClientView(RedisDeployment deployment, ClientViews.View view) {
         this.deployment = deployment;
-        this.name = name;
-        this.ports = ports;
+        this.view = view;
+        this.ports = view.ports();
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
 
     @Override
     public String name() {
-        return name;
+        return view.name();
     }
 
     /**
@@ -106,7 +106,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
      */
     public boolean canReach(ServerNode node) {
         ServerNode.requireIn(deployment, "node", node);
-        return deployment.query(() -> Internals.isReachable(node, this));
+        return deployment.query(() -> node.server().isReachableFrom(endpoint()));
     }
 
     private Address viewAddress(ServerNode node) {
@@ -124,7 +124,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
      */
     public Socket socket() {
         if (deployment.launcher().runtime() instanceof VirtualTimeRuntime runtime) {
-            return runtime.client(name).socket();
+            return runtime.client(name()).socket();
         }
         throw new ClusterjarException(deployment.launcher().name()
                 + " runs in real time, and socket() requires virtual time. Connect to addresses() instead.");
@@ -140,11 +140,11 @@ public final class ClientView implements Endpoint, AutoCloseable {
     @Deprecated(since = "0.1.0")
     @Override
     public void close() {
-        deployment.views().remove(this, ports);
+        deployment.closeView(view);
     }
 
     @Override
     public String toString() {
-        return "client view " + name;
+        return "client view " + name();
     }
 }

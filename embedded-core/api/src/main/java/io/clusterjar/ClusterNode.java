@@ -1,7 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.node.NodeStatus;
-import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.deployment.ClusterTopology;
+import io.clusterjar.internal.deployment.Server;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class ClusterNode extends ServerNode {
-    ClusterNode(RedisDeployment deployment, ManagedNode managedNode) {
-        super(deployment, managedNode);
+    ClusterNode(RedisDeployment deployment, Server server) {
+        super(deployment, server);
     }
 
     /** Returns the zero-based index in {@link RedisDeployment#nodes()}, or -1 if the node was removed. */
     public int index() {
-        return deployment().nodes().indexOf(this);
+        return server().deployment().nodes().indexOf(server());
     }
 
     /**
@@ -28,41 +28,32 @@ public final class ClusterNode extends ServerNode {
      * restarts without data.
      */
     public String id() {
-        return status().id();
+        return server().id();
     }
 
     /** Returns the role that the node reports, or its last role if it is down. */
     public NodeRole role() {
-        return status().master() ? NodeRole.MASTER : NodeRole.REPLICA;
+        return isMaster() ? NodeRole.MASTER : NodeRole.REPLICA;
     }
 
     /** Returns whether {@link #role()} is {@link NodeRole#MASTER}. */
     public boolean isMaster() {
-        return role() == NodeRole.MASTER;
+        return server().isMaster();
     }
 
     /** Returns the node's master, or empty if it is not a replica of a node of this deployment. */
     public Optional<ClusterNode> master() {
-        return masterIn(status());
-    }
-
-    private Optional<ClusterNode> masterIn(NodeStatus status) {
-        return status.masterAddress().flatMap(deployment().serverRegistry()::nodeAt);
+        return server().master().map(deployment()::nodeHandle);
     }
 
     /** Returns whether it is a replica of {@code master} and its replication link is up. False while it is down. */
     public boolean isLinkedTo(ClusterNode master) {
-        requireIn(deployment(), "master", master);
-        NodeStatus status = status();
-        return state() != NodeState.DOWN
-                && !status.master()
-                && status.linkUp()
-                && masterIn(status).orElse(null) == master;
+        return server().isLinkedTo(requireIn(deployment(), "master", master));
     }
 
     /** Returns the replication offset in bytes, or -1 for a real server that does not respond. */
     public long replicationOffset() {
-        return status().offset();
+        return server().replicationOffset();
     }
 
     /**
@@ -70,7 +61,7 @@ public final class ClusterNode extends ServerNode {
      * same ID and {@linkplain #replicationOffset offset} hold the same data. A promoted replica gets a new ID.
      */
     public String replicationId() {
-        return deployment().queryEvenIfClosed(managedNode()::replicationId);
+        return server().replicationId();
     }
 
     /**
@@ -85,22 +76,22 @@ public final class ClusterNode extends ServerNode {
 
     /** Returns the number of keys in all databases. */
     public long keyCount() {
-        return status().keys();
+        return server().keyCount();
     }
 
     /** Returns the node's {@code configEpoch}, its master's if it is a replica, or 0 without cluster mode. */
     public long configEpoch() {
-        return status().configEpoch();
+        return server().configEpoch();
     }
 
     /** Returns the highest epoch that the node has seen, or 0 without cluster mode. */
     public long currentEpoch() {
-        return status().currentEpoch();
+        return server().status().currentEpoch();
     }
 
     /** Returns the slots that the node claims, in ascending order. */
     public List<SlotRange> slots() {
-        return status().slots().stream().map(SlotRange::parse).toList();
+        return server().slots();
     }
 
     /**
@@ -109,31 +100,23 @@ public final class ClusterNode extends ServerNode {
      * @param slot 0 to 16383
      */
     public boolean owns(int slot) {
-        EmbeddedCluster.checkSlot(slot);
-        return deployment().queryEvenIfClosed(() -> isRunning() && managedNode().owns(slot));
+        ClusterTopology.checkSlot(slot);
+        return server().owns(slot);
     }
 
     /** Returns whether it reports {@code cluster_state:ok}: true without cluster mode, false while down or loading. */
     public boolean isClusterOk() {
-        return deployment()
-                .queryEvenIfClosed(
-                        () -> state() != NodeState.DOWN && !managedNode().isLoading() && status().clusterOk());
+        return server().isClusterOk();
     }
 
     /** Returns whether this node marks {@code other} as {@code FAIL}. */
     public boolean seesFailed(ClusterNode other) {
-        requireIn(deployment(), "other", other);
-        return deployment().queryEvenIfClosed(() -> status().failed()
-                .contains(managedNode().addressOf(other.managedNode())));
+        return server().seesFailed(requireIn(deployment(), "other", other));
     }
 
     /** Returns whether this node marks {@code other} as {@code PFAIL} or {@code FAIL}. */
     public boolean suspects(ClusterNode other) {
-        requireIn(deployment(), "other", other);
-        return deployment()
-                .queryEvenIfClosed(
-                        () -> status().suspected().contains(managedNode().addressOf(other.managedNode()))
-                                || seesFailed(other));
+        return server().suspects(requireIn(deployment(), "other", other));
     }
 
     /**
@@ -156,7 +139,7 @@ public final class ClusterNode extends ServerNode {
      */
     public Fault holdLoading(LoadCause cause) {
         Objects.requireNonNull(cause, "cause");
-        return deployment().nodeController().loadingHolds().hold(this, cause);
+        return server().deployment().nodeController().loadingHolds().hold(server(), cause);
     }
 
     /**
@@ -167,10 +150,6 @@ public final class ClusterNode extends ServerNode {
      */
     public NodeSnapshot snapshot() {
         return deployment().queryEvenIfClosed(() -> new NodeSnapshot(this));
-    }
-
-    NodeStatus status() {
-        return deployment().queryEvenIfClosed(managedNode()::status);
     }
 
     /**
@@ -189,7 +168,7 @@ public final class ClusterNode extends ServerNode {
      * @throws IllegalStateException if the node is not running
      */
     public @Nullable Object execute(String... words) {
-        return deployment().execute(this, words);
+        return server().execute(words);
     }
 
     /** Creates an in-process client for this node. It does not follow redirects. The caller must close it. */

@@ -24,12 +24,12 @@ public class ClusterjarException extends IllegalStateException {
     private volatile @Nullable String replacedMessage;
 
     /** Creates an exception with a message. */
-    protected ClusterjarException(String message) {
+    public ClusterjarException(String message) {
         this(message, null);
     }
 
     /** Creates an exception with a message and an optional cause. */
-    protected ClusterjarException(String message, @Nullable Throwable cause) {
+    public ClusterjarException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 

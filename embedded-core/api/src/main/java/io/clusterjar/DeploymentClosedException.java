@@ -8,7 +8,12 @@ package io.clusterjar;
 public final class DeploymentClosedException extends ClusterjarException {
     private static final long serialVersionUID = 1L;
 
-    DeploymentClosedException(String message) {
+    /**
+     * Creates an exception with a message.
+     *
+     * @since 0.2.0
+     */
+    public DeploymentClosedException(String message) {
         super(message);
     }
 }

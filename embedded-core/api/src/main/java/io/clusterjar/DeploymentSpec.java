@@ -306,10 +306,7 @@ public final class DeploymentSpec {
             Launcher launcher = Launcher.start(resolved, runtime, formation);
             try {
                 RedisDeployment deployment = newDeployment(launcher, tls);
-                if (managed != null) {
-                    deployment.startControlPlane(managed);
-                }
-                deployment.awaitReady();
+                deployment.start(managed);
                 return deployment;
             } catch (RuntimeException | Error e) {
                 launcher.close();

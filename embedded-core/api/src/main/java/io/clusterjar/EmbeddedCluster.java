@@ -1,28 +1,23 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.node.NodeStatus;
-import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.EngineLimits;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.deployment.ConnectionUri;
-import io.clusterjar.internal.deployment.NodeLists;
+import io.clusterjar.internal.deployment.ClusterTopology;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
-import io.clusterjar.internal.launch.ManagedNode;
-import io.clusterjar.internal.report.InlineState;
+import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.reshard.ClusterOperator;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +43,7 @@ public final class EmbeddedCluster extends RedisDeployment {
     volatile @Nullable RollingUpgrade latestUpgrade;
 
     EmbeddedCluster(Launcher launcher, @Nullable Tls tls) {
-        super(launcher, tls);
+        super(new Deployment(launcher, ClusterTopology::new), tls);
     }
 
     /** Returns a new builder. The default is three masters without replicas. */
@@ -56,16 +51,9 @@ public final class EmbeddedCluster extends RedisDeployment {
         return new EmbeddedClusterBuilder();
     }
 
-    @Override
-    public String uri() {
-        return ConnectionUri.ofNode(
-                this,
-                nodes().stream().filter(ClusterNode::isRunning).findFirst().orElse(node(0)));
-    }
-
     /** Returns the endpoint that leads to each node in turn. Needs {@link EmbeddedClusterBuilder#stableEndpoints}. */
     public StableEndpoint configurationEndpoint() {
-        return managed().configurationEndpoint();
+        return stableEndpoint(ControlPlane.CONFIGURATION);
     }
 
     /**
@@ -85,21 +73,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @param slot 0 to 16383
      */
     public ClusterNode masterOfSlot(int slot) {
-        checkSlot(slot);
-        ClusterNode owner = query(() -> ownerOf(slot));
-        if (owner == null) {
-            Optional<Address> externalOwner = query(() -> nodes().stream()
-                    .filter(ClusterNode::isRunning)
-                    .flatMap(node -> node.managedNode().ownerOf(slot).stream())
-                    .findFirst());
-            throw new ClusterjarException("slot " + slot + " is "
-                    + externalOwner
-                            .map(address -> "owned by " + address + ", a node outside this deployment")
-                            .orElse("not assigned to any node")
-                    + "\n"
-                    + InlineState.of(this));
-        }
-        return owner;
+        return nodeHandle(internal().masterOfSlot(slot));
     }
 
     /**
@@ -113,62 +87,14 @@ public final class EmbeddedCluster extends RedisDeployment {
         List<ClusterNode> replicas = replicasOf(master);
         if (replicas.isEmpty()) {
             throw new ClusterjarException(master + " has no running replica. Restart one, or configure replicas = 1\n"
-                    + InlineState.of(this));
+                    + internal().summary());
         }
         return replicas.get(0);
     }
 
     /** Returns the hash slot of a key, 0 to 16383. Hash tags are honoured. */
     public static int slotOf(String key) {
-        Objects.requireNonNull(key, "key");
-        byte[] bytes = Bytes.utf8(key);
-        return Slots.slotOf(bytes, 0, bytes.length);
-    }
-
-    static void checkSlot(int slot) {
-        if (slot < 0 || slot >= Slots.COUNT) {
-            throw new IllegalArgumentException("slot=" + slot + " is not within 0 to " + (Slots.COUNT - 1));
-        }
-    }
-
-    @Override
-    @Nullable
-    ClusterNode masterOrNull(String key) {
-        return masterOfSlotOrNull(slotOf(key));
-    }
-
-    @Override
-    @Nullable
-    ClusterNode masterOfSlotOrNull(int slot) {
-        checkSlot(slot);
-        ClusterNode best = null;
-        for (ClusterNode node : nodes()) {
-            if (node.isRunning()
-                    && node.managedNode().owns(slot)
-                    && (best == null || node.configEpoch() > best.configEpoch())) {
-                best = node;
-            }
-        }
-        return best;
-    }
-
-    private @Nullable ClusterNode ownerOf(int slot) {
-        ClusterNode owner = masterOfSlotOrNull(slot);
-        if (owner != null) {
-            return owner;
-        }
-        for (ClusterNode node : nodes()) {
-            if (node.isRunning()) {
-                ClusterNode reportedOwner = node.managedNode()
-                        .ownerOf(slot)
-                        .flatMap(serverRegistry()::nodeAt)
-                        .orElse(null);
-                if (reportedOwner != null) {
-                    return reportedOwner;
-                }
-            }
-        }
-        return null;
+        return ClusterTopology.slotOf(Objects.requireNonNull(key, "key"));
     }
 
     /** Returns a new in-process client that follows redirects. The caller must close it. */
@@ -313,102 +239,11 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     /** Returns the paused migrations to {@code target}. */
     List<Resharding> pausedMigrationsTo(ClusterNode target) {
-        return query(() -> pausedMigrations().stream()
+        return query(() -> faultRegistry().active(Category.MIGRATION).stream()
+                .filter(Resharding.class::isInstance)
+                .map(Resharding.class::cast)
                 .filter(resharding -> resharding.target() == target)
                 .toList());
-    }
-
-    /**
-     * Requires a replication offset above 0, because nodes do not list a replica to clients before that. Open slots are
-     * allowed: a reopened directory can contain unfinished migrations.
-     */
-    @Override
-    boolean isReady() {
-        return hasConsistentSlotMap()
-                && replicated()
-                && nodes().stream().allMatch(node -> node.isMaster() || node.replicationOffset() > 0);
-    }
-
-    /** Also spreads role changes, such as that of a replaced master which a reopened directory has brought back. */
-    @Override
-    void propagateTopology() {
-        if (!usesRedisServer() && !launcher().isReplayable() && !query(this::agreeOnRoles)) {
-            InternalCalls.run(launcher()::announce);
-            if (network().faults().isEmpty() && !clock().isFrozen()) {
-                await().untilAtSafepoint("all nodes agree on roles", this::agreeOnRoles);
-            }
-        }
-        super.propagateTopology();
-    }
-
-    private boolean agreeOnRoles() {
-        return NodeLists.agreeOnRoles(nodes());
-    }
-
-    @Override
-    boolean isStable() {
-        return NodeLists.running(nodes()).stream()
-                        .noneMatch(
-                                node -> suspectsRunning(node, node.managedNode().status()))
-                && replicated();
-    }
-
-    @Override
-    boolean converged() {
-        return hasConsistentSlotMap()
-                && nodes().stream().noneMatch(node -> node.managedNode().hasOpenSlots())
-                && replicated()
-                && nodes().stream().noneMatch(this::isFailoverPending);
-    }
-
-    /**
-     * Returns whether a node that is down or paused still owns slots, and the cluster has yet to detect the failure or
-     * to promote a replica. Requires that the running nodes agree on the slot owners.
-     */
-    private boolean isFailoverPending(ClusterNode owner) {
-        if (owner.isRunning()) {
-            return false;
-        }
-        List<ClusterNode> running = NodeLists.running(nodes());
-        ManagedNode observer = running.get(0).managedNode();
-        boolean ownsSlots = owner.slots().stream()
-                .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
-                .anyMatch(slot ->
-                        observer.ownerOf(slot).filter(owner.managedNode()::isAt).isPresent());
-        return ownsSlots
-                && running.stream()
-                        .anyMatch(
-                                node -> !node.seesFailed(owner) || node.master().equals(Optional.of(owner)));
-    }
-
-    /** Returns true if the running nodes are all OK, suspect no running node and agree on the slot owners. */
-    private boolean hasConsistentSlotMap() {
-        @Nullable Long firstDigest = null;
-        for (ClusterNode node : nodes()) {
-            if (!node.isRunning()) {
-                continue;
-            }
-            NodeStatus status = node.managedNode().status();
-            if (!status.clusterOk() || suspectsRunning(node, status)) {
-                return false;
-            }
-            long digest = node.managedNode().slotMapDigest();
-            if (firstDigest != null && firstDigest != digest) {
-                return false;
-            }
-            firstDigest = digest;
-        }
-        return firstDigest != null;
-    }
-
-    /** Returns true if the observer suspects a running node, or knows it under an old address. */
-    private boolean suspectsRunning(ClusterNode observer, NodeStatus status) {
-        for (ClusterNode node : nodes()) {
-            if (node.isRunning() && observer.managedNode().doubts(node.managedNode(), status)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private ClusterOperator operator() {
@@ -418,27 +253,29 @@ public final class EmbeddedCluster extends RedisDeployment {
     private final class Membership implements ClusterOperator.Membership {
         @Override
         public ClusterNode start(@Nullable ClusterNode master) {
-            ServerNode added;
+            Server added;
             try {
-                added = serverRegistry().serverOf(launcher().add(master == null ? null : master.managedNode()));
+                added = internal()
+                        .serverRegistry()
+                        .serverOf(launcher().add(master == null ? null : master.managedNode()));
             } catch (UncheckedIOException | LinkVerifier.RejectedLinkException e) {
                 throw new StartFailedException("The new node cannot start: " + e.getMessage(), e);
             }
-            serverRegistry().refresh();
-            return (ClusterNode) added;
+            internal().serverRegistry().refresh();
+            return nodeHandle(added);
         }
 
         @Override
         public void discard(ClusterNode node) {
             launcher().remove(node.managedNode());
-            nodeController().clearProcessFaults(node);
-            serverRegistry().refresh();
+            internal().nodeController().clearProcessFaults(node.server());
+            internal().serverRegistry().refresh();
         }
 
         @Override
         public void awaitTopology(String description, BooleanSupplier condition) {
-            await().untilAtSafepoint(description, condition);
-            propagateTopology();
+            internal().await().until(description, condition);
+            internal().topology().propagateTopology();
         }
 
         @Override

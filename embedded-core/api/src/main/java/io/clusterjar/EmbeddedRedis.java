@@ -1,6 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.ConnectionUri;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.ManagedService;
+import io.clusterjar.internal.deployment.StandaloneTopology;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.StandaloneLayout;
 import io.clusterjar.internal.managed.ControlPlane;
@@ -21,11 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class EmbeddedRedis extends RedisDeployment {
-    private final StandaloneLayout shape;
 
     EmbeddedRedis(Launcher launcher, @Nullable Tls tls, StandaloneLayout shape) {
-        super(launcher, tls);
-        this.shape = shape;
+        super(new Deployment(launcher, deployment -> new StandaloneTopology(deployment, shape)), tls);
     }
 
     /** Returns a new builder. The default is one master without replicas. */
@@ -38,14 +38,7 @@ public final class EmbeddedRedis extends RedisDeployment {
      * reopened {@linkplain EmbeddedRedisBuilder#directory directory} records a failover.
      */
     public ClusterNode initialMaster() {
-        ControlPlane control = managed().control();
-        if (control != null) {
-            return (ClusterNode) serverRegistry().serverOf(control.initialMaster());
-        }
-        return nodes().stream()
-                .filter(node -> node.managedNode().startsAsMaster())
-                .findFirst()
-                .orElseGet(() -> node(0));
+        return nodeHandle(internal().topology().initialMaster());
     }
 
     /**
@@ -61,11 +54,6 @@ public final class EmbeddedRedis extends RedisDeployment {
     /** Returns the port of the {@linkplain #initialMaster initial master}. */
     public int port() {
         return master().port();
-    }
-
-    @Override
-    public String uri() {
-        return ConnectionUri.ofNode(this, initialMaster());
     }
 
     /** Returns a new in-process client of the initial master. The caller must close it. */
@@ -88,7 +76,7 @@ public final class EmbeddedRedis extends RedisDeployment {
      * @since 0.1.0
      */
     public StableEndpoint primaryEndpoint() {
-        return managed().endpoint(ControlPlane.PRIMARY);
+        return stableEndpoint(ControlPlane.PRIMARY);
     }
 
     /**
@@ -98,7 +86,7 @@ public final class EmbeddedRedis extends RedisDeployment {
      * @since 0.1.0
      */
     public StableEndpoint readerEndpoint() {
-        return managed().endpoint(ControlPlane.READER);
+        return stableEndpoint(ControlPlane.READER);
     }
 
     /**
@@ -107,7 +95,7 @@ public final class EmbeddedRedis extends RedisDeployment {
      * @since 0.1.0
      */
     public boolean hasManagedFailover() {
-        ControlPlane control = managed().control();
+        ControlPlane control = internal().controlPlane();
         return control != null && control.managesFailover();
     }
 
@@ -122,7 +110,7 @@ public final class EmbeddedRedis extends RedisDeployment {
      * @since 0.1.0
      */
     public ClusterNode failover() {
-        return managed().failover(null);
+        return nodeHandle(ManagedService.failover(internal(), null));
     }
 
     /**
@@ -132,86 +120,6 @@ public final class EmbeddedRedis extends RedisDeployment {
      * @since 0.1.0
      */
     public ClusterNode failover(ClusterNode replica) {
-        ClusterNode.requireIn(this, "replica", replica);
-        return managed().failover(replica);
-    }
-
-    @Override
-    @Nullable
-    ClusterNode masterOrNull(String key) {
-        ControlPlane control = managed().control();
-        if (control != null && control.managesFailover()) { // an isolated old master still reports its role
-            ClusterNode master = (ClusterNode) serverRegistry().serverOf(control.master());
-            return master.isRunning() && master.isMaster() ? master : null;
-        }
-        return nodes().stream()
-                .filter(ClusterNode::isRunning)
-                .filter(ClusterNode::isMaster)
-                .findFirst()
-                .orElse(null);
-    }
-
-    @Override
-    @Nullable
-    ClusterNode masterOfSlotOrNull(int slot) {
-        return masterOrNull("");
-    }
-
-    @Override
-    void requireKeyIdentifiesMaster(String key) {
-        requireSingleMaster("key \"" + key + "\"");
-    }
-
-    @Override
-    void requireSlotIdentifiesMaster(int slot) {
-        requireSingleMaster("slot " + slot);
-    }
-
-    private void requireSingleMaster(String subject) {
-        if (shape.masters() > 1) {
-            throw new ClusterjarException(
-                    "The master of " + subject + " is ambiguous: the deployment has " + shape.masters()
-                            + " independent masters. Select a node with node(index) and use await().node(..)");
-        }
-    }
-
-    @Override
-    boolean isReady() {
-        return replicated();
-    }
-
-    @Override
-    boolean converged() {
-        return masterOrNull("") != null
-                && everyGroupHasRunningNode()
-                && followManagedMaster()
-                && nodes().stream().noneMatch(EmbeddedRedis::isOrphanedReplica)
-                && replicated();
-    }
-
-    /** Returns false while a managed failover has yet to reconfigure a running node. */
-    private boolean followManagedMaster() {
-        ControlPlane control = managed().control();
-        if (control == null || !control.managesFailover()) {
-            return true;
-        }
-        ClusterNode master = (ClusterNode) serverRegistry().serverOf(control.master());
-        return nodes().stream().allMatch(node -> node == master || !node.isRunning() || node.isLinkedTo(master));
-    }
-
-    /** A group consists of an initial master and its initial replicas. */
-    private boolean everyGroupHasRunningNode() {
-        long groups = nodes().stream()
-                .filter(ClusterNode::isRunning)
-                .mapToInt(node -> shape.groupOf(node.managedNode().index()))
-                .distinct()
-                .count();
-        return groups == shape.masters();
-    }
-
-    private static boolean isOrphanedReplica(ClusterNode node) {
-        return node.isRunning()
-                && !node.isMaster()
-                && node.master().filter(master -> !master.isRunning()).isPresent();
+        return nodeHandle(ManagedService.failover(internal(), ClusterNode.requireIn(this, "replica", replica)));
     }
 }

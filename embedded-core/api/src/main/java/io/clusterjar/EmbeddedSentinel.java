@@ -1,14 +1,14 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.deployment.ConnectionUri;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Resettable;
+import io.clusterjar.internal.deployment.SentinelTopology;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +28,18 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class EmbeddedSentinel extends RedisDeployment {
-    private final List<String> names;
+
     private final String sentinelUsername;
     private final String sentinelPassword;
     private final List<SentinelNode> sentinels;
-    private final List<ListenerAdapter> listeners = new CopyOnWriteArrayList<>();
 
     EmbeddedSentinel(Launcher launcher, @Nullable Tls tls, SentinelGroupSpec plan) {
-        super(launcher, tls);
-        names = plan.shape().names();
+        super(
+                new Deployment(
+                        launcher,
+                        deployment ->
+                                new SentinelTopology(deployment, plan.shape().names())),
+                tls);
         sentinelUsername = plan.config().imported().username();
         sentinelPassword = plan.config().password();
         sentinels = servers().stream()
@@ -72,11 +75,6 @@ public final class EmbeddedSentinel extends RedisDeployment {
         return sentinels.stream().map(ServerNode::address).toList();
     }
 
-    @Override
-    public String uri() {
-        return ConnectionUri.ofSentinels(this, sentinels, names.get(0));
-    }
-
     /**
      * Returns the sentinels' initial {@code requirepass}, or an empty string if there is none. {@link #password}
      * returns the password of the Redis nodes.
@@ -99,11 +97,11 @@ public final class EmbeddedSentinel extends RedisDeployment {
         checkOpen();
         ListenerAdapter adapter = new ListenerAdapter(listener);
         InternalCalls.run(() -> launcher().lifecycle().addListener(adapter));
-        listeners.add(adapter);
+        internal().addResettable(adapter);
         return adapter;
     }
 
-    private final class ListenerAdapter implements DeploymentListener, SentinelListener.Registration {
+    private final class ListenerAdapter implements DeploymentListener, Resettable, SentinelListener.Registration {
         private final SentinelListener listener;
         /** Modified at safepoints only. */
         private boolean closed;
@@ -115,7 +113,12 @@ public final class EmbeddedSentinel extends RedisDeployment {
         @Override
         public void close() {
             launcher().ifOpen(() -> closed = true);
-            listeners.remove(this);
+            internal().removeResettable(this);
+        }
+
+        @Override
+        public void prepareReset() {
+            close(); // listeners belong to the previous test
         }
 
         @Override
@@ -138,15 +141,9 @@ public final class EmbeddedSentinel extends RedisDeployment {
         }
     }
 
-    @Override
-    public void reset() {
-        listeners.forEach(ListenerAdapter::close); // listeners belong to the previous test
-        super.reset();
-    }
-
     /** Returns the configured master names. */
     public List<String> masterNames() {
-        return names;
+        return internal().topology().masterNames();
     }
 
     /**
@@ -157,13 +154,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
      * @throws IllegalStateException if no sentinel is running
      */
     public ClusterNode masterNamed(String name) {
-        Objects.requireNonNull(name, "name");
-        ClusterNode reported = query(() -> reportedMasterOrNull(name));
-        if (reported == null) {
-            throw new ClusterjarException(
-                    "No running sentinel reports a master for " + name + "\n" + InlineState.of(this));
-        }
-        return reported;
+        return nodeHandle(internal().topology().masterNamed(Objects.requireNonNull(name, "name")));
     }
 
     /**
@@ -174,100 +165,5 @@ public final class EmbeddedSentinel extends RedisDeployment {
     @Deprecated(since = "0.1.0")
     public ClusterNode masterOf(String name) {
         return masterNamed(name);
-    }
-
-    /** Returns the master reported by the running sentinel with the highest configuration epoch. */
-    private @Nullable ClusterNode reportedMasterOrNull(String name) {
-        if (!names.contains(name)) {
-            throw new IllegalArgumentException("name=" + name + " is not one of " + names);
-        }
-        SentinelNode newest = null;
-        for (SentinelNode sentinel : sentinels) {
-            if (sentinel.isRunning() && (newest == null || sentinel.configEpochOf(name) > newest.configEpochOf(name))) {
-                newest = sentinel;
-            }
-        }
-        return newest == null ? null : newest.masterOrNull(name);
-    }
-
-    /** Returns the current master for each name, or the initial master if no sentinel is running. */
-    @Override
-    List<ClusterNode> mastersForProxies() {
-        return query(() -> names.stream().map(this::reportedOrInitialMaster).toList());
-    }
-
-    private ClusterNode reportedOrInitialMaster(String name) {
-        ClusterNode reported = reportedMasterOrNull(name);
-        return reported == null ? nodes().get(names.indexOf(name)) : reported;
-    }
-
-    /** Returns the reported master only if it is running and has the master role. */
-    @Override
-    @Nullable
-    ClusterNode masterOrNull(String key) {
-        ClusterNode reported = reportedMasterOrNull(key);
-        return reported != null && reported.isRunning() && reported.isMaster() ? reported : null;
-    }
-
-    @Override
-    @Nullable
-    ClusterNode masterOfSlotOrNull(int slot) {
-        return masterOrNull(names.get(0));
-    }
-
-    @Override
-    void requireSlotIdentifiesMaster(int slot) {
-        if (names.size() > 1) {
-            throw new ClusterjarException("The master of slot " + slot + " is ambiguous: the sentinels monitor " + names
-                    + ". Use masterOf(name)");
-        }
-    }
-
-    @Override
-    boolean isReady() {
-        return replicated() && sentinels.stream().allMatch(sentinel -> sentinel.isStable(names));
-    }
-
-    /**
-     * Clients skip a replica with {@code master-link-status err}, so sentinels must not report that after the start.
-     */
-    @Override
-    void propagateTopology() {
-        query(() -> {
-            sentinels.stream()
-                    .filter(SentinelNode::isRunning)
-                    .map(sentinel -> sentinel.managedNode().sentinel().stateMachine())
-                    .forEach(stateMachine -> stateMachine.masters().stream()
-                            .filter(master -> names.contains(master.name()))
-                            .forEach(stateMachine::onReplicasInSync));
-            return null;
-        });
-    }
-
-    /** Requires that the sentinels agree on each master, suspect no running node, and that replicas are in sync. */
-    @Override
-    boolean converged() {
-        for (String name : names) {
-            ClusterNode master = masterOrNull(name);
-            if (master == null) {
-                return false;
-            }
-            for (SentinelNode sentinel : sentinels) {
-                if (sentinel.isRunning() && (sentinel.masterOrNull(name) != master || sentinel.isFailingOver(name))) {
-                    return false;
-                }
-            }
-        }
-        return nodes().stream().filter(ClusterNode::isRunning).noneMatch(this::isUnconverged) && replicated();
-    }
-
-    /** Returns true if a node is suspected, or is neither a reported master nor the replica of one. */
-    private boolean isUnconverged(ClusterNode node) {
-        boolean isReportedMaster = names.stream().anyMatch(name -> masterOrNull(name) == node);
-        boolean replicatesReportedMaster = node.master()
-                .filter(master -> names.stream().anyMatch(name -> masterOrNull(name) == master))
-                .isPresent();
-        return !isReportedMaster && !replicatesReportedMaster
-                || sentinels.stream().anyMatch(sentinel -> sentinel.isRunning() && sentinel.suspects(node));
     }
 }

@@ -9,7 +9,12 @@ package io.clusterjar;
 public final class EngineLimitException extends ClusterjarException {
     private static final long serialVersionUID = 1L;
 
-    EngineLimitException(String message) {
+    /**
+     * Creates an exception with a message.
+     *
+     * @since 0.2.0
+     */
+    public EngineLimitException(String message) {
         super(message);
     }
 }

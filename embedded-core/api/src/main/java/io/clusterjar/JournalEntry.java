@@ -52,7 +52,7 @@ public final class JournalEntry {
 
     /** Returns the node that received the request. It may have been removed since. */
     public ClusterNode node() {
-        return deployment.serverRegistry().currentOrRemovedNode(exchange.node());
+        return deployment.nodeHandle(deployment.internal().serverRegistry().currentOrRemovedNode(exchange.node()));
     }
 
     /** Returns whether the node was a replica at the time of the request. */
@@ -166,8 +166,8 @@ public final class JournalEntry {
         }
         RedirectTarget redirect = RedirectTarget.of(reply());
         return deployment.nodes().stream()
-                .filter(node ->
-                        redirect.pointsTo(node.address()) || deployment.views().isViewAddress(node, redirect))
+                .filter(node -> redirect.pointsTo(node.address())
+                        || deployment.internal().views().isViewAddress(node.server(), redirect))
                 .findFirst();
     }
 

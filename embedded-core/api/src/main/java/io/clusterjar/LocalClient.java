@@ -230,7 +230,11 @@ public final class LocalClient implements AutoCloseable {
     }
 
     private ClusterNode findOwner(int slot) {
-        ClusterNode found = deployment.query(() -> deployment.masterOfSlotOrNull(slot));
+        ClusterNode found = deployment
+                .internal()
+                .findMasterOfSlot(slot)
+                .map(deployment::nodeHandle)
+                .orElse(null);
         return found != null ? found : anyMaster();
     }
 

@@ -244,7 +244,7 @@ public final class Network {
     /** Rejects external servers, whose traffic does not pass through this network. */
     private void checkFaultsSupported() {
         deployment.checkOpen();
-        EngineLimits.requireManaged(deployment, "a fault of the network");
+        deployment.internal().requireManaged("a fault of the network");
         if (deployment.engine() == NodeEngine.PROCESS) {
             SourceAddresses.firstMissing(deployment.nodes().size(), isLocalAddress)
                     .ifPresent(address -> {

@@ -68,7 +68,7 @@ public final class NodeDisk {
                 .faultRegistry()
                 .inject(
                         kind,
-                        node,
+                        node.server(),
                         label + " of " + node.name(),
                         () -> toggle.set(launcher.machineFaults(), true),
                         () -> toggle.set(launcher.machineFaults(), false));

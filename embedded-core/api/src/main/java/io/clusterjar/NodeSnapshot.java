@@ -39,7 +39,8 @@ public final class NodeSnapshot {
         status = managed.status();
         clusterOk = state != NodeState.DOWN && !managed.isLoading() && status.clusterOk();
         master = status.masterAddress()
-                .flatMap(deployment.serverRegistry()::nodeAt)
+                .flatMap(deployment.internal().serverRegistry()::nodeAt)
+                .map(deployment::nodeHandle)
                 .orElse(null);
         failed = peersAt(node, status.failed(), Set.of());
         suspected = peersAt(node, status.suspected(), status.failed());

@@ -102,7 +102,9 @@ public final class Predixy extends ProxySpec {
     /** Returns the addresses of each master and its replicas. */
     private static List<List<Address>> groups(RedisDeployment deployment) {
         List<List<Address>> groups = new ArrayList<>();
-        for (ClusterNode master : deployment.mastersForProxies()) {
+        for (ClusterNode master : deployment.internal().topology().mastersForProxies().stream()
+                .map(deployment::nodeHandle)
+                .toList()) {
             List<Address> group = new ArrayList<>(List.of(master.managedNode().address()));
             deployment
                     .replicasOf(master)

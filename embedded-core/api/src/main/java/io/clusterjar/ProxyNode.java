@@ -3,7 +3,7 @@ package io.clusterjar;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.proxy.predixy.PredixyServer;
 import io.clusterjar.engine.proxy.twemproxy.TwemproxyServer;
-import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.deployment.Server;
 import java.util.Map;
 import java.util.Objects;
 
@@ -23,8 +23,8 @@ import java.util.Objects;
  * @since 0.1.0
  */
 public final class ProxyNode extends ServerNode implements AutoCloseable {
-    ProxyNode(RedisDeployment deployment, ManagedNode managedNode) {
-        super(deployment, managedNode);
+    ProxyNode(RedisDeployment deployment, Server server) {
+        super(deployment, server);
     }
 
     /**
@@ -80,7 +80,7 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        deployment().nodeController().removeProxy(this, deployment().serverRegistry()::refresh);
+        server().deployment().nodeController().removeProxy(server());
     }
 
     private TwemproxyServer twemproxy() {

@@ -1,37 +1,32 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.client.JavaReplyDecoder;
-import io.clusterjar.engine.client.RequestArgs;
-import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.data.DataExport;
 import io.clusterjar.internal.deployment.ClientViews;
-import io.clusterjar.internal.deployment.DefaultClusterClock;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.DeploymentHealer;
 import io.clusterjar.internal.deployment.DeploymentReport;
 import io.clusterjar.internal.deployment.ManagedService;
-import io.clusterjar.internal.deployment.NodeController;
-import io.clusterjar.internal.deployment.NodeLists;
-import io.clusterjar.internal.deployment.ServerRegistry;
+import io.clusterjar.internal.deployment.Resettable;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.findings.Findings;
 import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.launch.LinkVerifier;
-import io.clusterjar.internal.launch.OutsideNodes;
-import io.clusterjar.internal.managed.ControlPlane;
+import io.clusterjar.internal.managed.EndpointRecord;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.simulation.plan.FaultSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,37 +44,79 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class RedisDeployment implements AutoCloseable
         permits EmbeddedCluster, EmbeddedRedis, EmbeddedSentinel {
-    private final Launcher launcher;
-    private final ServerRegistry serverRegistry;
-    private final ClientViews views = new ClientViews(this);
-    final ChaosController chaosController = new ChaosController(this, views);
-    private volatile ManagedService managed = new ManagedService(this);
+    private static final int MAX_DESCRIBED_REQUESTS = 20;
+
+    private final Deployment internal;
+    // One handle per internal object, so that users can compare handles with ==.
+    private final Map<Server, ServerNode> serverHandles = new ConcurrentHashMap<>();
+    private final Map<ClientViews.View, ClientView> viewHandles = new ConcurrentHashMap<>();
+    private final List<StableEndpoint> stableEndpoints = new ArrayList<>();
 
     private final Network network;
-    private final ClusterClock clock;
     private final Timeline timeline;
-    private final FaultRegistry faultRegistry;
-    private final NodeController nodeController;
     private final @Nullable Journal journal;
     private final @Nullable Tls tls;
 
-    RedisDeployment(Launcher launcher, @Nullable Tls tls) {
+    RedisDeployment(Deployment internal, @Nullable Tls tls) {
+        this.internal = internal;
         this.tls = tls;
-        this.launcher = launcher;
-        serverRegistry = new ServerRegistry(this, launcher);
-        serverRegistry.refresh();
-        faultRegistry = new FaultRegistry(launcher);
-        nodeController = new NodeController(this, launcher, faultRegistry);
-        network = new Network(this, launcher.runtime().network());
-        clock = new DefaultClusterClock(this, launcher.runtime().time());
-        timeline = new Timeline(launcher.recorder(), this);
-        launcher.requests()
-                .setKillListener(managedNode -> nodeController.onKilled(serverRegistry.serverOf(managedNode)));
-        journal = launcher.requests().keepsJournal() ? new Journal(this, true) : null;
+        internal.attach(this, new ChaosController(this, internal.views()));
+        network = new Network(this, launcher().runtime().network());
+        timeline = new Timeline(launcher().recorder(), this);
+        journal = launcher().requests().keepsJournal() ? new Journal(this, true) : null;
+        if (journal != null) {
+            Journal kept = journal;
+            internal.addResettable(new Resettable() {
+                @Override
+                public void finishReset() {
+                    kept.clear();
+                }
+            });
+        }
+    }
+
+    void start(@Nullable ManagedOptions managed) {
+        internal.start(managed);
+        for (EndpointRecord record : internal.stableEndpoints()) {
+            stableEndpoints.add(new StableEndpoint(this, record));
+        }
+    }
+
+    Deployment internal() {
+        return internal;
     }
 
     Launcher launcher() {
-        return launcher;
+        return internal.launcher();
+    }
+
+    ServerNode handle(Server server) {
+        ServerNode known = serverHandles.get(server);
+        return known != null ? known : serverHandles.computeIfAbsent(server, added -> ServerNode.create(this, added));
+    }
+
+    ClusterNode nodeHandle(Server node) {
+        return (ClusterNode) handle(node);
+    }
+
+    private List<ClusterNode> nodeHandles(List<Server> nodes) {
+        return nodes.stream().map(this::nodeHandle).toList();
+    }
+
+    private ClientView viewHandle(ClientViews.View view) {
+        return viewHandles.computeIfAbsent(view, added -> new ClientView(this, added));
+    }
+
+    void closeView(ClientViews.View view) {
+        internal.views().remove(view);
+        viewHandles.remove(view);
+    }
+
+    StableEndpoint stableEndpoint(String name) {
+        return stableEndpoints.stream()
+                .filter(endpoint -> endpoint.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> ManagedService.missing(internal, name, "stableEndpoints(..)"));
     }
 
     /**
@@ -88,21 +125,17 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public String name() {
-        return launcher.name();
+        return internal.name();
     }
 
     /** Returns all servers in start order: the Redis nodes, then sentinels and proxies. */
     public List<ServerNode> servers() {
-        return serverRegistry.servers();
+        return internal.servers().stream().map(this::handle).toList();
     }
 
     /** Returns all Redis nodes in start order, with the initial masters first. */
     public List<ClusterNode> nodes() {
-        return serverRegistry.nodes();
-    }
-
-    ServerRegistry serverRegistry() {
-        return serverRegistry;
+        return nodeHandles(internal.nodes());
     }
 
     /**
@@ -111,8 +144,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws IllegalArgumentException if there is no such node
      */
     public ClusterNode node(String nameIdOrAddress) {
-        Objects.requireNonNull(nameIdOrAddress, "nameIdOrAddress");
-        return serverRegistry.node(nameIdOrAddress);
+        return nodeHandle(internal.serverRegistry().node(Objects.requireNonNull(nameIdOrAddress, "nameIdOrAddress")));
     }
 
     /**
@@ -130,20 +162,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public ProxyNode proxy(ProxySpec spec) {
         Objects.requireNonNull(spec, "spec");
         checkOpen();
-        ProxyNode[] started = new ProxyNode[1];
-        InternalCalls.atSafepoint(
-                launcher,
-                () -> started[0] = serverRegistry.startProxy(spec.namePrefix(), name -> spec.definition(this, name)));
-        return started[0];
-    }
-
-    /** Returns the backends for a proxy: the current masters of a cluster, or else the initial masters. */
-    List<ClusterNode> mastersForProxies() {
-        return this instanceof EmbeddedCluster
-                ? masters()
-                : nodes().stream()
-                        .filter(node -> node.managedNode().startsAsMaster())
-                        .toList();
+        return (ProxyNode) handle(internal.callAtSafepoint(
+                () -> internal.serverRegistry().startProxy(spec.namePrefix(), name -> spec.definition(this, name))));
     }
 
     /**
@@ -152,29 +172,22 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws IllegalArgumentException if the index is out of range
      */
     public ClusterNode node(int index) {
-        return serverRegistry.node(index);
+        return nodeHandle(internal.node(index));
     }
 
     /** Returns the running nodes that report the master role. */
     public List<ClusterNode> masters() {
-        return query(() -> NodeLists.running(nodes()).stream()
-                .filter(ClusterNode::isMaster)
-                .toList());
+        return nodeHandles(internal.masters());
     }
 
     /** Returns the running nodes that report the replica role. */
     public List<ClusterNode> replicas() {
-        return query(() -> NodeLists.running(nodes()).stream()
-                .filter(node -> !node.isMaster())
-                .toList());
+        return nodeHandles(internal.replicas());
     }
 
     /** Returns the running nodes that report {@code master} as their master. */
     public List<ClusterNode> replicasOf(ClusterNode master) {
-        ClusterNode.requireIn(this, "master", master);
-        return query(() -> NodeLists.running(nodes()).stream()
-                .filter(node -> node.master().filter(found -> found == master).isPresent())
-                .toList());
+        return nodeHandles(internal.replicasOf(ClusterNode.requireIn(this, "master", master)));
     }
 
     /** Returns the addresses of all Redis nodes as {@code host:port}, for configuring a client. */
@@ -195,7 +208,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *
      * @since 0.2.0
      */
-    public abstract String uri();
+    public String uri() {
+        return internal.topology().uri();
+    }
 
     /**
      * Returns the stable endpoints: the primary and then the reader endpoint, or a cluster's configuration endpoint.
@@ -204,37 +219,27 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public List<StableEndpoint> stableEndpoints() {
-        return managed.endpoints();
-    }
-
-    ManagedService managed() {
-        return managed;
-    }
-
-    void startControlPlane(ManagedOptions options) {
-        ControlPlane control = ControlPlane.start(launcher, options, this instanceof EmbeddedCluster);
-        managed = new ManagedService(this, control, record -> new StableEndpoint(this, record));
+        return List.copyOf(stableEndpoints);
     }
 
     /** Returns the ACL user to whom {@link #password()} belongs, or an empty string for the default user. */
     public String username() {
-        return ImportedSettings.username(launcher);
+        return ImportedSettings.username(launcher());
     }
 
     /** Returns each directive of a {@code configFile(..)} that was not applied, as {@code file:line: text (reason)}. */
     public List<String> overriddenDirectives() {
-        return ImportedSettings.overridden(launcher);
+        return ImportedSettings.overridden(launcher());
     }
 
     /** Returns the nodes' initial password, or an empty string if there is none. */
     public String password() {
-        return launcher.password();
+        return launcher().password();
     }
 
     /** Returns true if clients must use TLS (see {@link DeploymentBuilder#tls()}). Always false in virtual time. */
     public boolean usesTls() {
-        return launcher.runtime().followsRealTime()
-                && launcher.nodes().get(0).initialParameter("port").equals("0");
+        return internal.usesTls();
     }
 
     /**
@@ -247,7 +252,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         Tls found = tls;
         if (found == null) {
             throw new ClusterjarException(
-                    launcher.name() + " has no certificates: call tls() on the builder, and start it in real time");
+                    launcher().name() + " has no certificates: call tls() on the builder, and start it in real time");
         }
         return found;
     }
@@ -260,10 +265,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws ClusterjarException if the deployment has several standalone masters
      */
     public Optional<ClusterNode> findMasterOf(String key) {
-        Objects.requireNonNull(key, "key");
-        requireKeyIdentifiesMaster(key);
-        ClusterNode found = query(() -> masterOrNull(key));
-        return Optional.ofNullable(found);
+        return internal.findMasterOf(Objects.requireNonNull(key, "key")).map(this::nodeHandle);
     }
 
     /**
@@ -271,12 +273,12 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * {@link Await#clusterOk} waits for this condition.
      */
     public boolean isClusterOk() {
-        return query(this::clusterOk);
+        return query(internal.topology()::clusterOk);
     }
 
     /** Returns true if the condition of {@link Await#converged} holds now. */
     public boolean isConverged() {
-        return query(this::converged);
+        return query(internal.topology()::converged);
     }
 
     /**
@@ -284,7 +286,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * with it. {@link Await#replicated} waits for this condition.
      */
     public boolean isReplicated() {
-        return query(this::runningAndReplicated);
+        return query(internal.topology()::runningAndReplicated);
     }
 
     /**
@@ -300,33 +302,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public <T extends @Nullable Object> T atOneMoment(Supplier<T> question) {
         Objects.requireNonNull(question, "question");
         return query(question);
-    }
-
-    abstract @Nullable ClusterNode masterOrNull(String key);
-
-    abstract @Nullable ClusterNode masterOfSlotOrNull(int slot);
-
-    /** Throws if {@link #masterOrNull} would have to guess between independent masters. */
-    void requireKeyIdentifiesMaster(String key) {}
-
-    /** Throws if {@link #masterOfSlotOrNull} would have to guess between independent masters. */
-    void requireSlotIdentifiesMaster(int slot) {}
-
-    boolean clusterOk() {
-        return NodeLists.areClusterOk(nodes());
-    }
-
-    boolean runningAndReplicated() {
-        return nodes().stream().anyMatch(ClusterNode::isRunning)
-                && replicated()
-                && OutsideNodes.areReplicasCaughtUp(launcher);
-    }
-
-    abstract boolean converged();
-
-    /** Returns true if every running replica of a running master has caught up with it. */
-    boolean replicated() {
-        return NodeLists.areReplicated(nodes());
     }
 
     /** Returns the network, for injecting network faults. */
@@ -347,12 +322,12 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns the clock that the nodes share. */
     public ClusterClock clock() {
-        return clock;
+        return internal.clock();
     }
 
     /** Returns an {@link Await} with the default timeout, for waiting until a condition holds. */
     public Await await() {
-        return new Await(this, Await.DEFAULT_DEADLINE, false);
+        return new Await(this, internal.await());
     }
 
     /**
@@ -366,7 +341,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public When when(RequestPattern requests) {
         Objects.requireNonNull(requests, "requests");
         checkOpen();
-        EngineLimits.requireEmbedded(this, "when(..)");
+        internal.requireEmbedded("when(..)");
         requests.requireIn(this);
         return new When(this, requests);
     }
@@ -377,7 +352,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public Journal journal() {
         checkOpen();
-        EngineLimits.requireEmbedded(this, "journal()");
+        internal.requireEmbedded("journal()");
         return journal != null ? journal : new Journal(this, false);
     }
 
@@ -390,8 +365,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public ClientView clientView(String name) {
         Objects.requireNonNull(name, "name");
         checkOpen();
-        EngineLimits.requireEmbedded(this, "clientView(..)");
-        return views.getOrCreate(name);
+        internal.requireEmbedded("clientView(..)");
+        return viewHandle(internal.views().getOrCreate(name));
     }
 
     /**
@@ -400,7 +375,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public List<ClientView> clientViews() {
-        return queryEvenIfClosed(views::all);
+        return queryEvenIfClosed(internal.views()::all).stream()
+                .map(this::viewHandle)
+                .toList();
     }
 
     /** Starts a fault plan or mix in the background, with the defaults of {@link ChaosSpec}. */
@@ -415,7 +392,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws ClusterjarException if another plan is still running
      */
     public Chaos chaos(ChaosSpec spec) {
-        return chaosController.start(Objects.requireNonNull(spec, "spec"));
+        return internal.chaos().start(Objects.requireNonNull(spec, "spec"));
     }
 
     /**
@@ -424,7 +401,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws ClusterjarException if none was started since the last {@link #reset}
      */
     public Chaos chaos() {
-        return chaosController.latest();
+        return internal.chaos().latest();
     }
 
     /**
@@ -437,7 +414,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *     still healed
      */
     public void healAll() {
-        DeploymentHealer.healAll(this, false);
+        DeploymentHealer.healAll(internal, false);
     }
 
     /**
@@ -448,18 +425,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public void healAllKeepingClock() {
-        DeploymentHealer.healAll(this, true);
-    }
-
-    /** Returns the slot migrations that a test has paused, oldest first. */
-    List<Resharding> pausedMigrations() {
-        List<Resharding> migrations = new ArrayList<>();
-        for (Fault fault : faultRegistry.active(Category.MIGRATION)) {
-            if (fault instanceof Resharding resharding) {
-                migrations.add(resharding);
-            }
-        }
-        return migrations;
+        DeploymentHealer.healAll(internal, true);
     }
 
     /**
@@ -467,7 +433,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * are listed as well.
      */
     public List<String> faults() {
-        return DeploymentReport.faults(this);
+        return DeploymentReport.faults(internal);
     }
 
     /**
@@ -493,7 +459,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * stops.
      */
     public List<String> recentEvents() {
-        return launcher.recorder().lines();
+        return launcher().recorder().lines();
     }
 
     /** Returns the timeline of events since the start or the last {@link #reset}. It remains available after close. */
@@ -519,7 +485,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public boolean recordsRequests() {
-        return !usesRedisServer() && launcher.requests().recordingSwitch().recording() != null;
+        return !internal.usesRedisServer()
+                && launcher().requests().recordingSwitch().recording() != null;
     }
 
     /**
@@ -535,7 +502,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns a multi-line report of roles, epochs, offsets, active faults and recent events. */
     public String describe() {
-        return DeploymentReport.of(this, journal);
+        return DeploymentReport.of(internal, journal == null ? null : lastRequests(journal));
     }
 
     /**
@@ -548,15 +515,11 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public void exportData(Path file) {
-        DataExport.write(this, file);
+        DataExport.write(internal, file);
     }
 
     FaultRegistry faultRegistry() {
-        return faultRegistry;
-    }
-
-    NodeController nodeController() {
-        return nodeController;
+        return internal.faultRegistry();
     }
 
     /**
@@ -578,69 +541,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws EngineLimitException if external servers contain keys and the policy is {@link ExternalData#REFUSE}
      */
     public void reset() {
-        checkOpen();
-        launcher.data().checkAvailable();
-        if (!usesRedisServer() && !faults().isEmpty()) {
-            flushDelayedRequests();
-        }
-        InternalCalls.atSafepoint(launcher, () -> {
-            nodeController.healExceptCrashes();
-            pausedMigrations().forEach(Resharding::release);
-            faultRegistry.active(Category.MIGRATION).forEach(held -> ((AtomicResharding) held).release());
-            views.resetPlacements();
-            launcher.reset();
-            managed.onReset();
-            serverRegistry.refresh();
-            // Removed nodes can have crash faults too.
-            serverRegistry.currentAndRemovedServers().forEach(nodeController::clearProcessFaults);
-        });
-        awaitReady();
-        InternalCalls.run(() -> launcher.clearTimeline("reset"));
-        if (journal != null) {
-            journal.clear();
-        }
-    }
-
-    /** Delivers requests that a fault has delayed, so that they execute before the reset and not after it. */
-    private void flushDelayedRequests() {
-        InternalCalls.atSafepoint(launcher, nodeController::healExceptCrashes);
-        InternalCalls.run(() -> launcher.runtime().time().settle());
-    }
-
-    /** Returns true if the whole configured topology is available to clients. */
-    abstract boolean isReady();
-
-    /** Returns true if a deployment that started incomplete has stabilised. */
-    boolean isStable() {
-        return replicated();
-    }
-
-    void awaitReady() {
-        query(() -> {
-            LinkVerifier.verify(launcher.nodes());
-            return null;
-        });
-        if (!launcher.isComplete()) {
-            await().untilAtSafepoint("all nodes have loaded their data and connected", this::isStable);
-            return;
-        }
-        await().untilAtSafepoint("the deployment is ready for clients", this::isReady);
-        if (launcher.data().onReady(launcher)) {
-            await().untilAtSafepoint("the replicas have the initial data", this::replicated);
-        }
-        propagateTopology();
-    }
-
-    /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
-    void propagateTopology() {
-        BooleanSupplier listed = () -> NodeLists.running(nodes()).stream()
-                .allMatch(node -> node.managedNode().listsReplicas());
-        if (!query(listed::getAsBoolean)) {
-            InternalCalls.run(launcher::announce);
-            if (network.faults().isEmpty()) { // a partitioned node would receive the update later
-                await().untilAtSafepoint("every node lists every replica", listed);
-            }
-        }
+        internal.reset();
     }
 
     /**
@@ -649,27 +550,16 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public boolean isClosed() {
-        return launcher.isClosed();
+        return launcher().isClosed();
     }
 
     void checkOpen() {
-        if (launcher.isClosed()) {
-            throw new DeploymentClosedException(launcher.name() + " is closed");
-        }
+        internal.checkOpen();
     }
 
     /** Returns the engine that runs the nodes. */
     public NodeEngine engine() {
-        return switch (launcher.nodes().get(0).kind()) {
-            case PROCESS -> NodeEngine.PROCESS;
-            case EXTERNAL -> NodeEngine.EXTERNAL;
-            default -> NodeEngine.EMBEDDED;
-        };
-    }
-
-    /** Returns true if the nodes are real servers, which use the system clock. */
-    boolean usesRedisServer() {
-        return engine() != NodeEngine.EMBEDDED;
+        return internal.engine();
     }
 
     String endpointName(Endpoint endpoint) {
@@ -685,26 +575,12 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @throws IllegalStateException if the deployment is closed
      */
     <T extends @Nullable Object> T query(Supplier<T> query) {
-        checkOpen();
-        return InternalCalls.call(() -> launcher.query(query));
+        return internal.query(query);
     }
 
     /** Like {@link #query}, but reads the final state if the deployment is closed. */
     <T extends @Nullable Object> T queryEvenIfClosed(Supplier<T> query) {
-        return launcher.query(query);
-    }
-
-    ClientViews views() {
-        return views;
-    }
-
-    @Nullable
-    Object execute(ServerNode node, String... args) {
-        RequestArgs.check("words", args);
-        checkOpen();
-        return JavaReplyDecoder.decode(
-                InternalCalls.call(() -> launcher.lifecycle().execute(node.managedNode(), args)),
-                RedisErrorException::new);
+        return launcher().query(query);
     }
 
     /**
@@ -717,12 +593,21 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     @Override
     public void close() {
         try {
-            InternalCalls.run(launcher::close);
+            InternalCalls.run(launcher()::close);
         } finally {
             if (tls != null) {
                 tls.delete();
             }
         }
-        chaosController.throwUnreported();
+        internal.chaos().throwUnreported();
+    }
+
+    /** Returns the last completed requests, followed by those that are still blocked. */
+    private static List<String> lastRequests(Journal journal) {
+        List<JournalEntry> all = journal.entries();
+        return Stream.concat(
+                        all.stream().skip(Math.max(0, all.size() - MAX_DESCRIBED_REQUESTS)), journal.waiting().stream())
+                .map(JournalEntry::toString)
+                .toList();
     }
 }

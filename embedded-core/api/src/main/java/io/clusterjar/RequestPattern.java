@@ -193,7 +193,7 @@ public final class RequestPattern {
 
     /** Rejects unknown commands, and nodes or views of another deployment. */
     void requireIn(RedisDeployment deployment) {
-        CommandNames.check(filter.commands(), deployment);
+        CommandNames.check(filter.commands(), deployment.internal());
         nodes.forEach(node -> ClusterNode.requireIn(deployment, "node", node));
         if (view != null) {
             deployment.endpointName(view);

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.Resettable;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultScope;
 import io.clusterjar.internal.reshard.SlotMover;
@@ -27,6 +28,12 @@ public final class Resharding implements Fault {
     private @Nullable Fault busHold;
     private volatile @Nullable ReshardStep step;
     private volatile boolean active = true;
+    private final Resettable reset = new Resettable() {
+        @Override
+        public void beforeNodesReset() {
+            release();
+        }
+    };
 
     Resharding(EmbeddedCluster cluster, List<Integer> slots, ClusterNode target, Consumer<ReshardProgress> progress) {
         this.cluster = cluster;
@@ -39,6 +46,7 @@ public final class Resharding implements Fault {
     void start(ReshardStep first) {
         FaultScope scope = FaultScope.ofNodes(ActiveFault.Kind.MIGRATION, List.of(target.name()));
         cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, scope, () -> this);
+        cluster.internal().addResettable(reset);
         try {
             goOn(first);
         } catch (RuntimeException | Error e) {
@@ -168,6 +176,7 @@ public final class Resharding implements Fault {
     /** Releases the resources of a completed, failed or cancelled migration. */
     void release() {
         active = false;
+        cluster.internal().removeResettable(reset);
         mover.close();
         cluster.launcher().ifOpen(() -> cluster.faultRegistry().remove(this));
     }

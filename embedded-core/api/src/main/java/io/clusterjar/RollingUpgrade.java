@@ -82,7 +82,7 @@ public final class RollingUpgrade implements AutoCloseable {
         operator.checkPreconditions();
         List<ClusterNode> masters = operator.oldMastersWithReplicas();
         masters.stream().limit(maxShards).forEach(operator::failOver);
-        cluster.propagateTopology();
+        cluster.internal().topology().propagateTopology();
     }
 
     private void reach(UpgradeStep reached) {
@@ -104,7 +104,7 @@ public final class RollingUpgrade implements AutoCloseable {
         failOver(Integer.MAX_VALUE); // a fault may have promoted a former master again
         operator.upgradeReplicas();
         operator.upgradeEmptyMasters();
-        cluster.propagateTopology();
+        cluster.internal().topology().propagateTopology();
         complete = true;
         reach(UpgradeStep.ALL_FAILED_OVER);
     }

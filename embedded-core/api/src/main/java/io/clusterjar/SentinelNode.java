@@ -1,15 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
-import io.clusterjar.engine.sentinel.monitor.MonitoredInstance;
-import io.clusterjar.engine.sentinel.monitor.MonitoredMaster;
-import io.clusterjar.engine.sentinel.monitor.SentinelStateMachine;
-import io.clusterjar.internal.launch.ManagedNode;
-import java.util.List;
+import io.clusterjar.internal.deployment.Server;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class SentinelNode extends ServerNode {
-    SentinelNode(RedisDeployment deployment, ManagedNode managedNode) {
-        super(deployment, managedNode);
-    }
-
-    /** Queries the sentinel's state machine, or returns {@code fallback} if the sentinel is down. */
-    private <T extends @Nullable Object> T query(Function<SentinelStateMachine, T> function, T fallback) {
-        return deployment()
-                .queryEvenIfClosed(() -> managedNode().state() == ManagedNode.State.DOWN
-                        ? fallback
-                        : function.apply(managedNode().sentinel().stateMachine()));
+    SentinelNode(RedisDeployment deployment, Server server) {
+        super(deployment, server);
     }
 
     /**
@@ -36,17 +21,17 @@ public final class SentinelNode extends ServerNode {
      * configuration file.
      */
     public String id() {
-        return query(SentinelStateMachine::id, "");
+        return server().sentinel().id();
     }
 
     /** Returns the current epoch, or 0 if the sentinel is down. */
     public long currentEpoch() {
-        return query(SentinelStateMachine::currentEpoch, 0L);
+        return server().sentinel().currentEpoch();
     }
 
     /** Returns true in TILT mode. After a clock jump or a pause, a sentinel temporarily monitors without acting. */
     public boolean isTilted() {
-        return query(SentinelStateMachine::isTilted, false);
+        return server().sentinel().isTilted();
     }
 
     /**
@@ -56,34 +41,19 @@ public final class SentinelNode extends ServerNode {
      * @param master the master name
      */
     public Optional<ClusterNode> masterOf(String master) {
-        Objects.requireNonNull(master, "master");
-        Function<SentinelStateMachine, Optional<InstanceAddress>> function =
-                stateMachine -> Optional.ofNullable(stateMachine.master(master)).map(MonitoredMaster::currentAddress);
-        return query(function, Optional.empty()).map(this::nodeAt);
-    }
-
-    @Nullable
-    ClusterNode masterOrNull(String master) {
-        return masterOf(master).orElse(null);
-    }
-
-    private @Nullable ClusterNode nodeAt(InstanceAddress address) {
-        return deployment()
-                .serverRegistry()
-                .nodeAt(new Address(address.ip(), address.port()))
-                .orElse(null);
+        return server().sentinel()
+                .masterNamed(Objects.requireNonNull(master, "master"))
+                .map(deployment()::nodeHandle);
     }
 
     /** Returns the configuration epoch of a master, or 0 if the sentinel is down or does not monitor it. */
     public long configEpochOf(String master) {
-        Objects.requireNonNull(master, "master");
-        return queryMaster(master, MonitoredMaster::configEpoch, 0L);
+        return server().sentinel().configEpochOf(Objects.requireNonNull(master, "master"));
     }
 
     /** Returns true if this sentinel marks the master as objectively down (ODOWN). */
     public boolean seesDown(String master) {
-        Objects.requireNonNull(master, "master");
-        return queryMaster(master, MonitoredMaster::isObjectivelyDown, false);
+        return server().sentinel().seesDown(Objects.requireNonNull(master, "master"));
     }
 
     /**
@@ -93,61 +63,17 @@ public final class SentinelNode extends ServerNode {
      * @since 0.2.0
      */
     public boolean seesFailed(ClusterNode node) {
-        requireIn(deployment(), "node", node);
-        return query(
-                stateMachine -> stateMachine.masters().stream()
-                        .anyMatch(master -> master.isObjectivelyDown() && nodeAt(master.address()) == node),
-                false);
+        return server().sentinel().seesFailed(requireIn(deployment(), "node", node));
     }
 
     /** Returns true if this sentinel has a failover of the master in progress. */
     public boolean isFailingOver(String master) {
-        Objects.requireNonNull(master, "master");
-        return queryMaster(master, MonitoredMaster::isFailingOver, false);
-    }
-
-    private <T> T queryMaster(String master, Function<MonitoredMaster, T> function, T fallback) {
-        return query(
-                stateMachine -> {
-                    MonitoredMaster monitored = stateMachine.master(master);
-                    return monitored == null ? fallback : function.apply(monitored);
-                },
-                fallback);
+        return server().sentinel().isFailingOver(Objects.requireNonNull(master, "master"));
     }
 
     /** Returns true if this sentinel marks the node as subjectively down (SDOWN). */
     public boolean suspects(ClusterNode node) {
-        requireIn(deployment(), "node", node);
-        return query(
-                stateMachine -> stateMachine.masters().stream()
-                        .anyMatch(master -> isDown(master, node)
-                                || master.replicas().stream().anyMatch(replica -> isDown(replica, node))),
-                false);
-    }
-
-    private boolean isDown(MonitoredInstance instance, ClusterNode node) {
-        return instance.isDown() && nodeAt(instance.address()) == node;
-    }
-
-    /**
-     * Returns true if these masters, their replicas and their sentinels are connected and up, and all nodes have
-     * replied to INFO.
-     */
-    boolean isStable(List<String> names) {
-        return query(
-                stateMachine -> stateMachine.masters().stream()
-                        .filter(master -> names.contains(master.name()))
-                        .allMatch(master -> !master.isFailingOver()
-                                && isHealthy(master)
-                                && master.infoMs() != 0
-                                && master.replicas().stream()
-                                        .allMatch(replica -> isHealthy(replica) && replica.infoMs() != 0)
-                                && master.sentinels().stream().allMatch(SentinelNode::isHealthy)),
-                false);
-    }
-
-    private static boolean isHealthy(MonitoredInstance instance) {
-        return !instance.isDown() && !instance.isDisconnected();
+        return server().sentinel().suspects(requireIn(deployment(), "node", node));
     }
 
     /**
@@ -160,7 +86,7 @@ public final class SentinelNode extends ServerNode {
      * @throws IllegalStateException if the sentinel is not running
      */
     public @Nullable Object execute(String... words) {
-        return deployment().execute(this, words);
+        return server().execute(words);
     }
 
     /** Returns a new in-process client of this sentinel. The caller must close it. */

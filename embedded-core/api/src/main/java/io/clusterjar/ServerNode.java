@@ -1,9 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.internal.deployment.DefaultNodeClock;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.ManagedNode;
-import io.clusterjar.internal.settings.Versions;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Objects;
@@ -24,30 +22,30 @@ import java.util.Objects;
  */
 public abstract sealed class ServerNode implements Endpoint permits ClusterNode, SentinelNode, ProxyNode {
     private final RedisDeployment deployment;
-    private final ManagedNode managedNode;
+    private final Server server;
     private final NodeClock clock;
     private final NodeDisk disk;
 
-    ServerNode(RedisDeployment deployment, ManagedNode managedNode) {
+    ServerNode(RedisDeployment deployment, Server server) {
         this.deployment = deployment;
-        this.managedNode = managedNode;
-        this.clock = new DefaultNodeClock(deployment, this, managedNode);
+        this.server = server;
+        this.clock = server.clock();
         this.disk = new NodeDisk(deployment, this);
     }
 
-    /** Creates the public handle for a managed node. */
-    static ServerNode create(RedisDeployment deployment, ManagedNode managedNode) {
-        return switch (managedNode.kind()) {
-            case REDIS, PROCESS, EXTERNAL -> new ClusterNode(deployment, managedNode);
-            case SENTINEL -> new SentinelNode(deployment, managedNode);
-            case PROXY -> new ProxyNode(deployment, managedNode);
-            case OTHER ->
-                throw new IllegalArgumentException(managedNode.name() + " is not a Redis node, sentinel or proxy");
-        };
+    static ServerNode create(RedisDeployment deployment, Server server) {
+        if (server.isRedisNode()) {
+            return new ClusterNode(deployment, server);
+        }
+        return server.isSentinel() ? new SentinelNode(deployment, server) : new ProxyNode(deployment, server);
+    }
+
+    Server server() {
+        return server;
     }
 
     ManagedNode managedNode() {
-        return managedNode;
+        return server.managedNode();
     }
 
     @Override
@@ -58,28 +56,22 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
     /** Returns the name: {@code node-1} and so on for Redis nodes, masters first, or {@code sentinel-1} and so on. */
     @Override
     public String name() {
-        return managedNode.name();
+        return server.name();
     }
 
     /** Returns the host that clients connect to, by default a loopback address. */
     public String host() {
-        return clientAddress().host();
-    }
-
-    /** Returns the client address, with a wildcard replaced by the loopback address. */
-    private Address clientAddress() {
-        Address bound = managedNode.address();
-        return bound.isWildcard() ? bound.connectable() : bound;
+        return server.clientAddress().host();
     }
 
     /** Returns the client port. A crash or {@link #restart()} does not change it. */
     public int port() {
-        return clientAddress().port();
+        return server.clientAddress().port();
     }
 
     /** Returns the client address as {@code host:port}. */
     public String address() {
-        return clientAddress().toString();
+        return server.address();
     }
 
     /** Returns the client address as a socket address. */
@@ -89,11 +81,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
 
     /** Returns the state of the process, or {@link NodeState#DOWN} if the deployment is closed. */
     public NodeState state() {
-        return switch (managedNode.state()) {
-            case RUNNING -> managedNode.isAsleep() ? NodeState.PAUSED : NodeState.RUNNING;
-            case PAUSED -> NodeState.PAUSED;
-            case DOWN -> NodeState.DOWN;
-        };
+        return server.state();
     }
 
     /**
@@ -104,30 +92,21 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * @throws IllegalStateException if a real server is down or has a version that {@link ServerVersion} does not list
      */
     public ServerVersion version() {
-        requireServer("version()");
-        return deployment.usesRedisServer()
-                ? Versions.ofInfo(name(), String.valueOf(deployment.execute(this, "INFO", "server")))
-                : Versions.of(managedNode.profile());
-    }
-
-    private void requireServer(String operation) {
-        if (this instanceof ProxyNode) {
-            throw new UnsupportedOperationException(
-                    operation + ": " + name() + " is a proxy and has no server version");
-        }
+        return server.version();
     }
 
     /** Returns whether the node is neither paused nor down. */
     public boolean isRunning() {
-        return state() == NodeState.RUNNING;
+        return server.isRunning();
     }
 
-    /** Rejects a node of another deployment. */
-    static void requireIn(RedisDeployment deployment, String parameter, ServerNode node) {
+    /** Returns the server behind an argument, and rejects a node of another deployment. */
+    static Server requireIn(RedisDeployment deployment, String parameter, ServerNode node) {
         Objects.requireNonNull(node, parameter);
         if (node.deployment != deployment) {
             throw new IllegalArgumentException(parameter + "=" + node + " belongs to another deployment");
         }
+        return node.server;
     }
 
     /**
@@ -137,7 +116,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * @throws IllegalStateException if the node is not running
      */
     public Fault pause() {
-        return deployment.nodeController().pause(this);
+        return server.pause();
     }
 
     /**
@@ -148,12 +127,12 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      */
     public Fault pause(Duration duration) {
         Objects.requireNonNull(duration, "duration");
-        return deployment.nodeController().pause(this, duration);
+        return server.deployment().nodeController().pause(server, duration);
     }
 
     /** Resumes a paused node. Has no effect if the node is not paused. */
     public void resume() {
-        deployment.nodeController().resume(this);
+        server.deployment().nodeController().resume(server);
     }
 
     /** Kills the process, like {@code kill -9}. Equivalent to {@code crash(CrashMode.PROCESS)}. */
@@ -168,13 +147,12 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * @throws IllegalStateException if the mode is {@code POWER_LOSS} and the node's files are in a real directory
      */
     public Fault crash(CrashMode mode) {
-        Objects.requireNonNull(mode, "mode");
-        return deployment.nodeController().crash(this, mode);
+        return server.crash(Objects.requireNonNull(mode, "mode"));
     }
 
     /** Shuts the node down cleanly, like {@code SIGTERM}. With save points, it saves first. No effect if it is down. */
     public void stop() {
-        deployment.nodeController().stop(this);
+        server.stop();
     }
 
     /**
@@ -190,7 +168,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * once, and the node is loading until the clock has advanced.
      */
     public void restart() {
-        deployment.nodeController().restartManaged(this, false);
+        server.restart();
     }
 
     /**
@@ -208,9 +186,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * @throws UnsupportedOperationException if this is a proxy
      */
     public void restartAs(ServerVersion version) {
-        Objects.requireNonNull(version, "version");
-        requireServer("restartAs(..)");
-        deployment.nodeController().restartAs(this, Versions.profileOf(version));
+        server.restartAs(Objects.requireNonNull(version, "version"));
     }
 
     /**
@@ -232,7 +208,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      */
     public Fault restartAtNewAddress(OldAddress oldAddress) {
         Objects.requireNonNull(oldAddress, "oldAddress");
-        return deployment.nodeController().relocations().move(this, oldAddress);
+        return server.deployment().nodeController().relocations().move(server, oldAddress);
     }
 
     /**
@@ -245,13 +221,15 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * @since 0.1.0
      */
     public Fault restartAtNewAddress(ServerNode successor) {
-        requireIn(deployment, "successor", successor);
-        return deployment.nodeController().relocations().move(this, successor);
+        return server.deployment()
+                .nodeController()
+                .relocations()
+                .move(server, requireIn(deployment, "successor", successor));
     }
 
     /** Restarts the node with an empty disk. A cluster node gets a new ID and knows no other nodes. */
     public void restartWithoutData() {
-        deployment.nodeController().restartManaged(this, true);
+        server.deployment().nodeController().restart(server, true);
     }
 
     /** Returns the node's disk, for injecting disk faults. */
@@ -266,6 +244,6 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
 
     @Override
     public String toString() {
-        return managedNode.name() + " (" + address() + ")";
+        return server.toString();
     }
 }

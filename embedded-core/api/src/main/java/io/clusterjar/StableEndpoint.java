@@ -1,7 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.managed.EndpointRecord;
 import java.util.List;
 import java.util.Objects;
@@ -61,10 +59,10 @@ public final class StableEndpoint {
     public String addressIn(ClientView view) {
         String client = deployment.endpointName(Objects.requireNonNull(view, "view"));
         deployment.checkOpen();
-        Address[] address = new Address[1];
-        InternalCalls.atSafepoint(
-                deployment.launcher(), () -> address[0] = record.floating().addressFor(client));
-        return address[0].toString();
+        return deployment
+                .internal()
+                .callAtSafepoint(() -> record.floating().addressFor(client))
+                .toString();
     }
 
     /**
@@ -73,8 +71,9 @@ public final class StableEndpoint {
      */
     public List<ClusterNode> nodes() {
         return deployment.queryEvenIfClosed(() -> record.floating().targets().stream()
-                .map(deployment.serverRegistry()::nodeAt)
+                .map(deployment.internal().serverRegistry()::nodeAt)
                 .flatMap(Optional::stream)
+                .map(deployment::nodeHandle)
                 .toList());
     }
 

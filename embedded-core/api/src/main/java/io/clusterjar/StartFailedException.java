@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 public final class StartFailedException extends ClusterjarException {
     private static final long serialVersionUID = 1L;
 
-    StartFailedException(String message, @Nullable Throwable cause) {
+    /**
+     * Creates an exception with a message and an optional cause.
+     *
+     * @since 0.2.0
+     */
+    public StartFailedException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

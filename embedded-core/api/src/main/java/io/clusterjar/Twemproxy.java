@@ -139,7 +139,9 @@ public final class Twemproxy extends ProxySpec {
 
     @Override
     NodeDefinition definition(RedisDeployment deployment, String name) {
-        List<ClusterNode> masters = deployment.mastersForProxies();
+        List<ClusterNode> masters = deployment.internal().topology().mastersForProxies().stream()
+                .map(deployment::nodeHandle)
+                .toList();
         List<PoolConfig> configured = pools.isEmpty()
                 ? List.of(pool("redis", servers(deployment, masters))
                         .with("redis_auth", deployment.password().isEmpty() ? null : deployment.password()))

@@ -3,6 +3,7 @@ package io.clusterjar.internal;
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.process.ExternalServerException;
 
 /** Rejects operations that a {@link NodeEngine} does not support. */
@@ -11,38 +12,27 @@ public final class EngineLimits {
 
     /** Throws unless the nodes are embedded. */
     public static void requireEmbedded(RedisDeployment deployment, String feature) {
-        if (deployment.engine() != NodeEngine.EMBEDDED) {
-            throw embeddedOnly(feature, deployment.engine());
-        }
-    }
-
-    /** Throws if the nodes are external servers. */
-    public static void requireManaged(RedisDeployment deployment, String feature) {
-        if (deployment.engine() == NodeEngine.EXTERNAL) {
-            throw managedOnly(feature);
-        }
+        Handles.deployment(deployment).requireEmbedded(feature);
     }
 
     /** Reports a feature that requires embedded nodes. */
     public static EngineLimitException embeddedOnly(String feature, NodeEngine actual) {
-        return Internals.access()
-                .engineLimit(feature + " requires engine EMBEDDED, but the deployment uses " + describe(actual));
+        return new EngineLimitException(
+                feature + " requires engine EMBEDDED, but the deployment uses " + describe(actual));
     }
 
     /** Reports a feature that requires nodes started by the deployment. */
     public static EngineLimitException managedOnly(String feature) {
-        return Internals.access()
-                .engineLimit(feature + " requires engine EMBEDDED or PROCESS, but the deployment uses "
-                        + describe(NodeEngine.EXTERNAL));
+        return new EngineLimitException(feature + " requires engine EMBEDDED or PROCESS, but the deployment uses "
+                + describe(NodeEngine.EXTERNAL));
     }
 
     /** Reports that the machine lacks a loopback address that engine PROCESS needs to identify a node. */
     public static EngineLimitException missingLoopbackAddress(String address) {
-        return Internals.access()
-                .engineLimit("Network faults with engine PROCESS need one loopback address per node, but "
-                        + address + " is not a local address. Add the addresses (on macOS: sudo ifconfig lo0 alias "
-                        + address
-                        + ") before the deployment starts, or use engine EMBEDDED");
+        return new EngineLimitException("Network faults with engine PROCESS need one loopback address per node, but "
+                + address + " is not a local address. Add the addresses (on macOS: sudo ifconfig lo0 alias "
+                + address
+                + ") before the deployment starts, or use engine EMBEDDED");
     }
 
     private static String describe(NodeEngine actual) {
@@ -56,15 +46,14 @@ public final class EngineLimits {
     /** Reports that external servers do not match the test, or that a change to them is not permitted. */
     public static EngineLimitException of(ExternalServerException cause) {
         String property = NodeEngine.EXTERNAL_DATA_PROPERTY;
-        return Internals.access()
-                .engineLimit(cause.getMessage()
-                        + switch (cause.reason()) {
-                            case UNFIT -> ". Use engine EMBEDDED or PROCESS to start matching servers";
-                            case KEYS ->
-                                ". Set " + property + "=flush to delete all keys, or " + property
-                                        + "=keep to run with the existing keys";
-                            case SETTINGS ->
-                                ". Set " + property + "=flush to allow temporary changes; this also deletes all keys";
-                        });
+        return new EngineLimitException(cause.getMessage()
+                + switch (cause.reason()) {
+                    case UNFIT -> ". Use engine EMBEDDED or PROCESS to start matching servers";
+                    case KEYS ->
+                        ". Set " + property + "=flush to delete all keys, or " + property
+                                + "=keep to run with the existing keys";
+                    case SETTINGS ->
+                        ". Set " + property + "=flush to allow temporary changes; this also deletes all keys";
+                });
     }
 }

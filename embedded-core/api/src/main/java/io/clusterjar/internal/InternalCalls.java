@@ -1,8 +1,10 @@
 package io.clusterjar.internal;
 
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.StartFailedException;
+import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.process.ExternalServerException;
+import io.clusterjar.runtime.RuntimeClosedException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,23 +30,25 @@ public final class InternalCalls {
 
     /** Translates an internal exception. Frequent calls use this directly to avoid allocating a lambda. */
     public static ClusterjarException translate(IllegalStateException failure) {
-        return failure instanceof ClusterjarException translated
-                ? translated
-                : Internals.access().translate(failure);
+        if (failure instanceof ClusterjarException translated) {
+            return translated;
+        }
+        if (failure instanceof ExternalServerException notAllowed) {
+            return EngineLimits.of(notAllowed);
+        }
+        String message = String.valueOf(failure.getMessage());
+        return failure instanceof RuntimeClosedException
+                ? new DeploymentClosedException(message)
+                : new ClusterjarException(message, failure);
     }
 
     /** Creates the public exception for a deployment in the wrong state. */
     public static ClusterjarException failure(String message, @Nullable Throwable cause) {
-        return Internals.access().failure(message, cause);
+        return new ClusterjarException(message, cause);
     }
 
     public static ClusterjarException failure(String message) {
         return failure(message, null);
-    }
-
-    /** Creates the public exception for a deployment or node that cannot start. */
-    public static StartFailedException startFailure(String message, @Nullable Throwable cause) {
-        return Internals.access().startFailure(message, cause);
     }
 
     /** Runs an action while all nodes are suspended. */

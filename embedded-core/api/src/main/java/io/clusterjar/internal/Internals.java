@@ -4,32 +4,24 @@ import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
-import io.clusterjar.EngineLimitException;
-import io.clusterjar.NodeState;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.RequestFault;
 import io.clusterjar.ServerNode;
-import io.clusterjar.StartFailedException;
 import io.clusterjar.Timeline;
-import io.clusterjar.engine.client.JavaReplyDecoder;
-import io.clusterjar.engine.client.RequestArgs;
-import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.chaos.ChaosController;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.fault.DefaultRequestFault;
 import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.internal.timeline.Recording;
 import io.clusterjar.runtime.ViewPorts;
-import io.clusterjar.runtime.virtualnet.LinkId;
-import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.lang.reflect.Constructor;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,43 +32,10 @@ import org.jspecify.annotations.Nullable;
 public final class Internals {
     private static final Access ACCESS = loadAccess();
 
-    /** The package-private members of API types that internal code needs. Implemented in the API package. */
     public interface Access {
-        Launcher launcher(RedisDeployment deployment);
-
-        ManagedNode managedNode(ServerNode node);
-
-        void checkOpen(RedisDeployment deployment);
-
-        @Nullable
-        ClusterNode masterOfSlot(RedisDeployment deployment, int slot);
-
-        ServerNode newServer(RedisDeployment deployment, ManagedNode managedNode);
-
-        ClientView newView(RedisDeployment deployment, String name, ViewPorts ports);
-
-        FaultRegistry faults(RedisDeployment deployment);
-
-        ChaosController chaos(RedisDeployment deployment);
-
-        @Nullable
-        ControlPlane controlPlane(RedisDeployment deployment);
-
-        NodeController nodeController(RedisDeployment deployment);
-
-        ClusterjarException failure(String message, @Nullable Throwable cause);
-
         void replaceMessage(ClusterjarException failure, String message);
 
         Recording recording(Timeline timeline);
-
-        EngineLimitException engineLimit(String message);
-
-        StartFailedException startFailure(String message, @Nullable Throwable cause);
-
-        RedisErrorException errorReply(String error);
-
-        ClusterjarException translate(IllegalStateException failure);
     }
 
     private Internals() {}
@@ -93,33 +52,29 @@ public final class Internals {
         }
     }
 
-    static Access access() {
-        return ACCESS;
-    }
-
     public static Launcher launcher(RedisDeployment deployment) {
-        return ACCESS.launcher(deployment);
+        return Handles.deployment(deployment).launcher();
     }
 
     public static FaultRegistry faults(RedisDeployment deployment) {
-        return ACCESS.faults(deployment);
+        return Handles.deployment(deployment).faultRegistry();
     }
 
     public static NodeController nodeController(RedisDeployment deployment) {
-        return ACCESS.nodeController(deployment);
+        return Handles.deployment(deployment).nodeController();
     }
 
     public static ChaosController chaos(RedisDeployment deployment) {
-        return ACCESS.chaos(deployment);
+        return Handles.deployment(deployment).chaos();
     }
 
     /** Returns the control plane, or null if the deployment has none. */
     public static @Nullable ControlPlane controlPlane(RedisDeployment deployment) {
-        return ACCESS.controlPlane(deployment);
+        return Handles.deployment(deployment).controlPlane();
     }
 
     public static ManagedNode managedNode(ServerNode node) {
-        return ACCESS.managedNode(node);
+        return Handles.server(node).managedNode();
     }
 
     public static void replaceMessage(ClusterjarException failure, String message) {
@@ -131,19 +86,9 @@ public final class Internals {
         return ACCESS.recording(timeline);
     }
 
-    /** Creates the handle of a node, sentinel or proxy. */
-    public static ServerNode newServer(RedisDeployment deployment, ManagedNode managedNode) {
-        return ACCESS.newServer(deployment, managedNode);
-    }
-
-    /** Creates the handle of a client view. */
-    public static ClientView newView(RedisDeployment deployment, String name, ViewPorts ports) {
-        return ACCESS.newView(deployment, name, ports);
-    }
-
     /** Throws {@link DeploymentClosedException} if the deployment is closed. */
     public static void checkOpen(RedisDeployment deployment) {
-        ACCESS.checkOpen(deployment);
+        Handles.deployment(deployment).checkOpen();
     }
 
     /**
@@ -154,11 +99,7 @@ public final class Internals {
      * @throws IllegalStateException if the node is not running
      */
     public static @Nullable Object administer(ClusterNode node, String... args) {
-        RequestArgs.check("args", args);
-        checkOpen(node.deployment());
-        byte[] reply =
-                InternalCalls.call(() -> launcher(node.deployment()).lifecycle().administer(managedNode(node), args));
-        return JavaReplyDecoder.decode(reply, ACCESS::errorReply);
+        return Handles.server(node).administer(args);
     }
 
     /**
@@ -167,21 +108,18 @@ public final class Internals {
      * @param view the view of the client, or null for a client that uses the node's own address
      */
     public static boolean isReachable(ServerNode node, @Nullable ClientView view) {
-        String client = view == null ? ViewPorts.DEFAULT_ENDPOINT : ViewPorts.endpoint(view.name());
-        VirtualNetwork network = launcher(node.deployment()).runtime().network();
-        return node.isRunning()
-                && !network.isCutUntilHealed(new LinkId(client, node.name(), StreamPlane.CLIENT))
-                && !network.isCutUntilHealed(new LinkId(node.name(), client, StreamPlane.CLIENT));
+        return Handles.server(node)
+                .isReachableFrom(view == null ? ViewPorts.DEFAULT_ENDPOINT : ViewPorts.endpoint(view.name()));
     }
 
     /** Returns the node's state for messages, distinguishing a sleep from a pause. */
     public static String stateText(ServerNode node) {
-        return managedNode(node).isAsleep() ? "asleep" : node.state().name().toLowerCase(Locale.ROOT);
+        return Handles.server(node).stateText();
     }
 
     /** Returns true if the node is down and no active crash fault stopped it. */
     public static boolean isDownWithoutFault(ServerNode node) {
-        return node.state() == NodeState.DOWN && faults(node.deployment()).find(NodeFault.Kind.CRASH, node) == null;
+        return Handles.server(node).isDownWithoutFault();
     }
 
     /** Returns true if the request fault crashed the node and the node has not been restarted since. */
@@ -196,18 +134,21 @@ public final class Internals {
 
     /** Returns true if a running cluster node knows the node with the given ID. */
     public static boolean knows(ClusterNode node, String id) {
-        return node.deployment()
-                .atOneMoment(() -> managedNode(node).redisNode().inspector().knowsNode(id));
+        return Handles.server(node).knows(id);
     }
 
     /** Returns the running master of a slot, or empty if there is none. */
     public static Optional<ClusterNode> findMasterOfSlot(RedisDeployment deployment, int slot) {
-        ClusterNode owner = deployment.atOneMoment(() -> ACCESS.masterOfSlot(deployment, slot));
-        return Optional.ofNullable(owner);
+        return Handles.deployment(deployment).findMasterOfSlot(slot).map(node -> Handles.node(deployment, node));
     }
 
     /** Returns the value of a system property, or else of its environment variable. */
     public static Optional<String> setting(String property) {
         return Optional.ofNullable(SystemSettings.find(property));
+    }
+
+    /** Returns the handle of a deployment, for calls into code that still takes one. */
+    public static RedisDeployment handle(Deployment deployment) {
+        return (RedisDeployment) deployment.handle();
     }
 }

@@ -1,8 +1,6 @@
 package io.clusterjar.internal.data;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.fixture.FixtureException;
@@ -12,9 +10,8 @@ import io.clusterjar.engine.node.NodeData;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.Slots;
-import io.clusterjar.internal.EngineLimits;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.OutsideNodes;
@@ -39,10 +36,10 @@ public final class DataExport {
     private DataExport() {}
 
     /** See {@link RedisDeployment#exportData}. */
-    public static void write(RedisDeployment deployment, Path file) {
+    public static void write(Deployment deployment, Path file) {
         Objects.requireNonNull(file, "file");
-        Internals.checkOpen(deployment);
-        EngineLimits.requireManaged(deployment, "exportData(..)");
+        deployment.checkOpen();
+        deployment.requireManaged("exportData(..)");
         Path target = file.toAbsolutePath();
         try {
             if (Files.exists(target) && !Files.isRegularFile(target)) {
@@ -54,11 +51,11 @@ public final class DataExport {
         } catch (UncheckedIOException e) {
             throw new UncheckedIOException("Cannot export the data to " + target + ": " + e.getMessage(), e.getCause());
         } catch (FixtureException e) {
-            throw InternalCalls.failure("Cannot export the data: " + e.getMessage(), e);
+            throw new ClusterjarException("Cannot export the data: " + e.getMessage(), e);
         }
     }
 
-    private static void replace(Path target, RedisDeployment deployment) throws IOException {
+    private static void replace(Path target, Deployment deployment) throws IOException {
         Path directory = Objects.requireNonNull(target.getParent());
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
@@ -67,7 +64,7 @@ public final class DataExport {
         try {
             try (FileChannel out =
                     FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                InternalCalls.atSafepoint(Internals.launcher(deployment), () -> write(deployment, sinkOf(out)));
+                deployment.atSafepoint(() -> write(deployment, sinkOf(out)));
                 out.force(false);
             }
             FileUnlinker.SYSTEM.rename(temporary, target);
@@ -89,7 +86,7 @@ public final class DataExport {
         };
     }
 
-    private static void write(RedisDeployment deployment, RdbSink sink) {
+    private static void write(Deployment deployment, RdbSink sink) {
         Shards shards = shardsOf(deployment);
         if (deployment.engine() == NodeEngine.PROCESS) {
             ProcessExport.write(shards.masters(), shards.owners(), sink);
@@ -108,14 +105,15 @@ public final class DataExport {
     }
 
     /** Returns the current masters, or throws if a part of the data has none. */
-    private static Shards shardsOf(RedisDeployment deployment) {
-        Launcher launcher = Internals.launcher(deployment);
-        if (deployment instanceof EmbeddedSentinel sentinel) {
+    private static Shards shardsOf(Deployment deployment) {
+        Launcher launcher = deployment.launcher();
+        if (!deployment.topology().masterNames().isEmpty()) {
             return new Shards(
-                    sentinel.masterNames().stream()
-                            .map(name -> sentinel.findMasterOf(name)
+                    deployment.topology().masterNames().stream()
+                            .map(name -> deployment
+                                    .findMasterOf(name)
                                     .orElseThrow(() -> new FixtureException(name + " has no running master")))
-                            .map(Internals::managedNode)
+                            .map(Server::managedNode)
                             .toList(),
                     false);
         }
@@ -127,7 +125,7 @@ public final class DataExport {
         Shards shards = Shards.of(launcher.nodes());
         if (shards.masters().isEmpty()) {
             throw new FixtureException("no master is running");
-        } else if (deployment instanceof EmbeddedCluster) {
+        } else if (deployment.topology().isCluster()) {
             requireAssignedSlotsUp(shards, launcher.nodes());
         } else {
             requireGroupsUp(deployment, launcher);
@@ -151,14 +149,14 @@ public final class DataExport {
     }
 
     /** A master that is down has been replaced if there are as many masters as at the start. */
-    private static void requireGroupsUp(RedisDeployment deployment, Launcher launcher) {
+    private static void requireGroupsUp(Deployment deployment, Launcher launcher) {
         long initial =
                 launcher.nodes().stream().filter(ManagedNode::startsAsMaster).count();
         if (Shards.of(launcher.nodes()).masters().size() >= initial) {
             return;
         }
-        for (ClusterNode node : deployment.nodes()) {
-            ManagedNode managed = Internals.managedNode(node);
+        for (Server node : deployment.nodes()) {
+            ManagedNode managed = node.managedNode();
             if (managed.state() == ManagedNode.State.DOWN && managed.status().master()) {
                 throw new FixtureException("the master " + node.name() + " is down");
             }

@@ -1,29 +1,27 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.ClientView;
-import io.clusterjar.ClusterNode;
 import io.clusterjar.NodeState;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import io.clusterjar.engine.client.InProcessStream;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.ViewPorts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The client views of a deployment. Accessed only at safepoints. */
-public final class ClientViews {
-    private final RedisDeployment deployment;
-    private final Map<String, ClientView> views = new LinkedHashMap<>();
+public final class ClientViews implements Resettable {
+    /** A client with its own endpoint in the network and its own port for every server. */
+    public record View(String name, ViewPorts ports) {}
 
-    public ClientViews(RedisDeployment deployment) {
+    private final Deployment deployment;
+    private final Map<String, View> views = new LinkedHashMap<>();
+
+    ClientViews(Deployment deployment) {
         this.deployment = deployment;
+        deployment.addResettable(this);
     }
 
     /** Returns the view with this name, creating it if necessary. */
-    public ClientView getOrCreate(String name) {
+    public View getOrCreate(String name) {
         if (!name.matches("[A-Za-z0-9_-]+")) {
             throw new IllegalArgumentException("name=" + name + " must consist of letters, digits, - and _");
         }
@@ -34,10 +32,7 @@ public final class ClientViews {
         if (endpoint.equals(ViewPorts.DEFAULT_ENDPOINT) || endpoint.equals(InProcessStream.ENDPOINT)) {
             throw new IllegalArgumentException("name=" + name + " is reserved for clients without a view");
         }
-        ClientView[] found = new ClientView[1];
-        InternalCalls.atSafepoint(
-                Internals.launcher(deployment), () -> found[0] = views.computeIfAbsent(name, this::create));
-        return found[0];
+        return deployment.callAtSafepoint(() -> views.computeIfAbsent(name, this::create));
     }
 
     /** Returns true if a view has this name. Called at a safepoint. */
@@ -46,38 +41,40 @@ public final class ClientViews {
     }
 
     /** Returns the open views, oldest first. Called at a safepoint. */
-    public List<ClientView> all() {
+    public List<View> all() {
         return List.copyOf(views.values());
     }
 
-    private ClientView create(String name) {
-        ViewPorts ports = Internals.launcher(deployment).runtime().view(name);
-        for (ServerNode server : deployment.servers()) {
+    private View create(String name) {
+        ViewPorts ports = deployment.launcher().runtime().view(name);
+        for (Server server : deployment.servers()) {
             if (server.state() == NodeState.DOWN) {
-                ports.reservePortFor(Internals.managedNode(server).address());
+                ports.reservePortFor(server.managedNode().address());
             }
         }
-        return Internals.newView(deployment, name, ports);
+        return new View(name, ports);
     }
 
     /** Closes the ports of a view and removes it, unless it was already removed. */
-    public void remove(ClientView view, ViewPorts ports) {
-        if (!Internals.launcher(deployment).isClosed()) {
-            InternalCalls.atSafepoint(Internals.launcher(deployment), () -> {
+    public void remove(View view) {
+        if (!deployment.launcher().isClosed()) {
+            deployment.atSafepoint(() -> {
                 if (views.remove(view.name(), view)) {
-                    ports.close();
+                    view.ports.close();
                 }
             });
         }
     }
 
-    public void resetPlacements() {
-        views.values().forEach(ClientView::placeAlone);
+    @Override
+    public void beforeNodesReset() {
+        views.values().forEach(view -> view.ports.colocateWith(null));
     }
 
     /** Returns whether the redirect points to the address of {@code node} in any view. */
-    public boolean isViewAddress(ClusterNode node, RedirectTarget redirect) {
-        return Internals.launcher(deployment)
-                .query(() -> views.values().stream().anyMatch(view -> redirect.pointsTo(view.addressOf(node))));
+    public boolean isViewAddress(Server node, RedirectTarget redirect) {
+        return deployment.launcher().query(() -> views.values().stream()
+                .anyMatch(view -> redirect.pointsTo(
+                        view.ports.addressOf(node.managedNode().address()).toString())));
     }
 }

@@ -1,14 +1,11 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.ProxyNode;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.Modules;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Spelling;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.launch.NodeDefinition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +23,7 @@ public final class CommandNames {
      * Rejects unknown lower-case names. The commands of all versions and of modules are accepted, because clients may
      * send them and tests may stub them.
      */
-    public static void check(Set<String> names, RedisDeployment deployment) {
+    public static void check(Set<String> names, Deployment deployment) {
         if (names.isEmpty()) {
             return;
         }
@@ -58,13 +55,15 @@ public final class CommandNames {
     }
 
     /** Returns the commands of the running servers, or an empty set if none is running. */
-    private static Set<String> knownCommands(RedisDeployment deployment) {
+    private static Set<String> knownCommands(Deployment deployment) {
         List<List<CommandSpec>> tables = new ArrayList<>();
-        Internals.launcher(deployment).query(() -> {
-            Set<Class<?>> seenTypes = new HashSet<>();
-            for (ServerNode server : deployment.servers()) {
-                if (server.isRunning() && !(server instanceof ProxyNode) && seenTypes.add(server.getClass())) {
-                    tables.add(Internals.managedNode(server).commands());
+        deployment.launcher().query(() -> {
+            Set<NodeDefinition.Kind> seenTypes = new HashSet<>();
+            for (Server server : deployment.servers()) {
+                if (server.isRunning()
+                        && !server.isProxy()
+                        && seenTypes.add(server.managedNode().kind())) {
+                    tables.add(server.managedNode().commands());
                 }
             }
             return tables;

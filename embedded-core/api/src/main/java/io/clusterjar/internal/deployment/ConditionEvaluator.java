@@ -1,16 +1,16 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.Await;
 import io.clusterjar.DeploymentClosedException;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a user's condition. An exception counts as false, because clients throw during a failover. */
-public final class ConditionEvaluator implements BooleanSupplier {
-    private final Await.Condition condition;
+final class ConditionEvaluator implements BooleanSupplier {
+    private final Callable<Boolean> condition;
     private @Nullable Throwable lastFailure;
 
-    public ConditionEvaluator(Await.Condition condition) {
+    ConditionEvaluator(Callable<Boolean> condition) {
         this.condition = condition;
     }
 
@@ -18,7 +18,7 @@ public final class ConditionEvaluator implements BooleanSupplier {
     public boolean getAsBoolean() {
         lastFailure = null;
         try {
-            return condition.holds();
+            return condition.call();
         } catch (DeploymentClosedException e) {
             throw e; // retrying cannot succeed
         } catch (InterruptedException e) {
@@ -31,7 +31,8 @@ public final class ConditionEvaluator implements BooleanSupplier {
     }
 
     /** Returns the exception of the last attempt, or null if it threw none. */
-    public @Nullable Throwable lastFailure() {
+    @Nullable
+    Throwable lastFailure() {
         return lastFailure;
     }
 }

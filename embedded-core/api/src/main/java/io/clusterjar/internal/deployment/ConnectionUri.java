@@ -1,51 +1,52 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
-import io.clusterjar.StableEndpoint;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.launch.ImportedSettings;
+import io.clusterjar.internal.managed.EndpointRecord;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats the connection URI of a deployment. */
-public final class ConnectionUri {
+final class ConnectionUri {
     private ConnectionUri() {}
 
-    /** Returns the URI of the deployment's first stable endpoint, or of {@code node} if it has none. */
-    public static String ofNode(RedisDeployment deployment, ClusterNode node) {
-        List<StableEndpoint> endpoints = deployment.stableEndpoints();
-        String address = endpoints.isEmpty()
-                ? authority(node.host(), node.port())
-                : authority(endpoints.get(0).host(), endpoints.get(0).port());
-        return scheme(deployment) + "://" + userInfo(deployment) + address;
+    /** Returns the URI of the first stable endpoint, or of {@code node} if there is none. */
+    static String ofNode(Server node) {
+        Deployment deployment = node.deployment();
+        List<EndpointRecord> endpoints = deployment.stableEndpoints();
+        Address address = endpoints.isEmpty()
+                ? node.clientAddress()
+                : endpoints.get(0).floating().address();
+        return scheme(deployment) + "://" + userInfo(deployment) + authority(address);
     }
 
     /** Returns a URI in Lettuce's Sentinel syntax. */
-    public static String ofSentinels(
-            RedisDeployment deployment, List<? extends ServerNode> sentinels, String masterName) {
+    static String ofSentinels(Deployment deployment, List<Server> sentinels, String masterName) {
         String addresses = sentinels.stream()
-                .map(sentinel -> authority(sentinel.host(), sentinel.port()))
+                .map(sentinel -> authority(sentinel.clientAddress()))
                 .collect(Collectors.joining(","));
         return scheme(deployment) + "-sentinel://" + userInfo(deployment) + addresses + "#" + encode(masterName);
     }
 
-    private static String scheme(RedisDeployment deployment) {
+    private static String scheme(Deployment deployment) {
         return deployment.usesTls() ? "rediss" : "redis";
     }
 
-    private static String userInfo(RedisDeployment deployment) {
-        if (deployment.password().isEmpty()) {
+    private static String userInfo(Deployment deployment) {
+        if (deployment.launcher().password().isEmpty()) {
             return "";
         }
         // redis-cli sends an empty user name as it is, and the server rejects it.
-        String user = deployment.username().isEmpty() ? "default" : deployment.username();
-        return encode(user) + ":" + encode(deployment.password()) + "@";
+        String user = ImportedSettings.username(deployment.launcher());
+        return encode(user.isEmpty() ? "default" : user) + ":"
+                + encode(deployment.launcher().password()) + "@";
     }
 
-    private static String authority(String host, int port) {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    private static String authority(Address address) {
+        String host = address.host();
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.port();
     }
 
     private static String encode(String text) {

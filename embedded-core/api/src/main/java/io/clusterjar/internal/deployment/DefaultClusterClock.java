@@ -2,13 +2,10 @@ package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ClusterClock;
 import io.clusterjar.Fault;
-import io.clusterjar.NodeEngine;
-import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.runtime.ClusterTime;
@@ -24,10 +21,10 @@ public final class DefaultClusterClock implements ClusterClock {
     /** The longest advance with real servers, where the call has to wait in real time. */
     private static final Duration MAX_REAL_WAIT = Duration.ofMinutes(5);
 
-    private final RedisDeployment deployment;
+    private final Deployment deployment;
     private final ClusterTime time;
 
-    public DefaultClusterClock(RedisDeployment deployment, ClusterTime time) {
+    DefaultClusterClock(Deployment deployment, ClusterTime time) {
         this.deployment = deployment;
         this.time = time;
     }
@@ -39,10 +36,10 @@ public final class DefaultClusterClock implements ClusterClock {
 
     @Override
     public void advance(Duration duration) {
-        Internals.checkOpen(deployment);
+        deployment.checkOpen();
         TimeLimits.check("duration", Objects.requireNonNull(duration, "duration"));
-        Internals.launcher(deployment).recordAdvance(duration);
-        if (deployment.engine() != NodeEngine.EMBEDDED) {
+        deployment.launcher().recordAdvance(duration);
+        if (deployment.usesRedisServer()) {
             waitInRealTime(() -> false, duration);
         } else {
             InternalCalls.run(() -> time.advance(duration));
@@ -51,23 +48,23 @@ public final class DefaultClusterClock implements ClusterClock {
 
     @Override
     public boolean tryAdvance(Duration duration, Duration realTimeLimit) {
-        Internals.checkOpen(deployment);
+        deployment.checkOpen();
         TimeLimits.check("duration", Objects.requireNonNull(duration, "duration"));
         BooleanSupplier late = RealTimeLimit.startingNow(realTimeLimit);
         long startNs = time.nowNs();
-        boolean completed = deployment.engine() != NodeEngine.EMBEDDED
+        boolean completed = deployment.usesRedisServer()
                 ? !waitInRealTime(late, duration)
                 : InternalCalls.call(() -> time.advance(duration, late));
-        Internals.launcher(deployment).recordAdvance(completed ? duration : Duration.ofNanos(time.nowNs() - startNs));
+        deployment.launcher().recordAdvance(completed ? duration : Duration.ofNanos(time.nowNs() - startNs));
         return completed;
     }
 
     @Override
     public boolean advanceUntil(BooleanSupplier condition, Duration atMost) {
-        Internals.checkOpen(deployment);
+        deployment.checkOpen();
         Objects.requireNonNull(condition, "condition");
         TimeLimits.check("atMost", Objects.requireNonNull(atMost, "atMost"));
-        return deployment.engine() != NodeEngine.EMBEDDED
+        return deployment.usesRedisServer()
                 ? waitInRealTime(condition, atMost)
                 : InternalCalls.call(() -> time.advanceUntil(condition, atMost));
     }
@@ -80,17 +77,16 @@ public final class DefaultClusterClock implements ClusterClock {
                             + Durations.format(MAX_REAL_WAIT) + ")",
                     deployment.engine());
         }
-        return InternalCalls.call(
-                () -> Internals.launcher(deployment).runtime().await(condition, atMost, Duration.ZERO));
+        return deployment.await().atMost(atMost).tryUntil(condition);
     }
 
     @Override
     public Fault speed(double factor) {
-        Internals.checkOpen(deployment);
+        deployment.checkOpen();
         checkSpeed("factor", factor);
-        EngineLimits.requireEmbedded(deployment, "speed(..)");
+        deployment.requireEmbedded("speed(..)");
         String description = "cluster time at " + factor + " times real time";
-        FaultRegistry faults = Internals.faults(deployment);
+        FaultRegistry faults = deployment.faultRegistry();
         return factor == 1
                 ? faults.clear(NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(1))
                 : faults.inject(
@@ -112,20 +108,21 @@ public final class DefaultClusterClock implements ClusterClock {
 
     @Override
     public Fault freeze() {
-        Internals.checkOpen(deployment);
-        EngineLimits.requireEmbedded(deployment, "freeze()");
-        return Internals.faults(deployment)
+        deployment.checkOpen();
+        deployment.requireEmbedded("freeze()");
+        return deployment
+                .faultRegistry()
                 .inject(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::freeze, time::unfreeze);
     }
 
     @Override
     public void unfreeze() {
-        Internals.checkOpen(deployment);
-        Internals.faults(deployment).clear(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::unfreeze);
+        deployment.checkOpen();
+        deployment.faultRegistry().clear(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::unfreeze);
     }
 
     @Override
     public boolean isFrozen() {
-        return Internals.faults(deployment).find(NodeFault.Kind.FREEZE, null) != null;
+        return deployment.faultRegistry().find(NodeFault.Kind.FREEZE, null) != null;
     }
 }

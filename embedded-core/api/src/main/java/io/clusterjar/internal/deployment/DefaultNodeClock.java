@@ -2,12 +2,8 @@ package io.clusterjar.internal.deployment;
 
 import io.clusterjar.Fault;
 import io.clusterjar.NodeClock;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.EngineLimits;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.MachineFaults;
@@ -17,32 +13,32 @@ import java.time.Instant;
 import java.util.Objects;
 
 /** The clock of one node. Skew and drift persist across restarts. */
-public final class DefaultNodeClock implements NodeClock {
+final class DefaultNodeClock implements NodeClock {
     private static final double MAX_RATE = 100;
 
-    private final RedisDeployment deployment;
-    private final ServerNode node;
+    private final Deployment deployment;
+    private final Server node;
     private final ManagedNode managedNode;
 
-    public DefaultNodeClock(RedisDeployment deployment, ServerNode node, ManagedNode managedNode) {
-        this.deployment = deployment;
+    DefaultNodeClock(Server node) {
+        this.deployment = node.deployment();
         this.node = node;
-        this.managedNode = managedNode;
+        this.managedNode = node.managedNode();
     }
 
     @Override
     public Instant now() {
-        return deployment.atOneMoment(
+        return deployment.query(
                 () -> Instant.ofEpochMilli(managedNode.host().clock().nowMs()));
     }
 
     @Override
     public Fault skew(Duration difference) {
-        Internals.checkOpen(deployment);
-        EngineLimits.requireEmbedded(deployment, "skew(..)");
+        deployment.checkOpen();
+        deployment.requireEmbedded("skew(..)");
         TimeLimits.checkMagnitude("difference", Objects.requireNonNull(difference, "difference"));
-        MachineFaults machines = Internals.launcher(deployment).machineFaults();
-        FaultRegistry faults = Internals.faults(deployment);
+        MachineFaults machines = deployment.launcher().machineFaults();
+        FaultRegistry faults = deployment.faultRegistry();
         String description = "skew of " + node.name() + " by " + Durations.format(difference);
         Runnable heal = () -> machines.skew(managedNode, Duration.ZERO);
         return difference.isZero()
@@ -53,18 +49,18 @@ public final class DefaultNodeClock implements NodeClock {
 
     @Override
     public Duration skew() {
-        return Internals.launcher(deployment).query(managedNode.clock()::skew);
+        return deployment.launcher().query(managedNode.clock()::skew);
     }
 
     @Override
     public Fault drift(double rate) {
-        Internals.checkOpen(deployment);
-        EngineLimits.requireEmbedded(deployment, "drift(..)");
+        deployment.checkOpen();
+        deployment.requireEmbedded("drift(..)");
         if (!(rate > 0 && rate <= MAX_RATE)) {
             throw new IllegalArgumentException("rate=" + rate + " must be greater than 0 and at most " + MAX_RATE);
         }
-        MachineFaults machines = Internals.launcher(deployment).machineFaults();
-        FaultRegistry faults = Internals.faults(deployment);
+        MachineFaults machines = deployment.launcher().machineFaults();
+        FaultRegistry faults = deployment.faultRegistry();
         String description = "drift of " + node.name() + " at rate " + rate;
         Runnable heal = () -> machines.drift(managedNode, 1);
         return rate == 1
@@ -74,6 +70,6 @@ public final class DefaultNodeClock implements NodeClock {
 
     @Override
     public double drift() {
-        return Internals.launcher(deployment).query(managedNode.clock()::rate);
+        return deployment.launcher().query(managedNode.clock()::rate);
     }
 }

@@ -1,19 +1,9 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.Journal;
-import io.clusterjar.JournalEntry;
-import io.clusterjar.ProxyNode;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.SentinelNode;
-import io.clusterjar.ServerNode;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.ProcessExit;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.fault.NodeFault;
@@ -24,20 +14,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the state of a deployment and its faults, for failure messages. */
 public final class DeploymentReport {
-    private static final int MAX_REQUESTS = 20;
+
     private static final int MAX_HINTS = 10;
 
     private DeploymentReport() {}
 
     /** Returns the report, with the last requests if there is a journal. */
-    public static String of(RedisDeployment deployment, @Nullable Journal journal) {
+    public static String of(Deployment deployment, @Nullable List<String> lastRequests) {
         StringBuilder out = new StringBuilder(1024);
-        if (Internals.launcher(deployment).isClosed()) {
+        if (deployment.launcher().isClosed()) {
             out.append("closed; final state:\n");
         }
         List<String> hints = versionHints(deployment);
@@ -48,49 +37,47 @@ public final class DeploymentReport {
                 .forEach((name, exit) ->
                         out.append(name).append(' ').append(exit).append('\n'));
         out.append("nodes:\n");
-        Internals.launcher(deployment).query(() -> {
-            for (ClusterNode node : deployment.nodes()) {
+        deployment.launcher().query(() -> {
+            for (Server node : deployment.nodes()) {
                 append(out, node);
             }
-            for (ServerNode server : deployment.servers()) {
-                if (server instanceof ProxyNode) {
+            for (Server server : deployment.servers()) {
+                if (server.isProxy()) {
                     out.append("proxy ")
                             .append(server)
                             .append(' ')
-                            .append(Internals.stateText(server))
+                            .append(server.stateText())
                             .append('\n');
                 }
             }
-            if (deployment instanceof EmbeddedSentinel sentinelDeployment) {
+            if (!deployment.topology().sentinels().isEmpty()) {
                 out.append("sentinels:\n");
-                sentinelDeployment
-                        .sentinels()
-                        .forEach(sentinel -> append(out, sentinel, sentinelDeployment.masterNames()));
+                deployment.topology().sentinels().forEach(sentinel -> appendSentinel(out, sentinel));
             }
             return out;
         });
         out.append("time: ").append(deployment.clock().now());
-        ClockOffsets.describe(Internals.launcher(deployment)).ifPresent(offsets -> out.append(" (" + offsets + ")"));
+        ClockOffsets.describe(deployment.launcher()).ifPresent(offsets -> out.append(" (" + offsets + ")"));
         out.append('\n');
-        appendSection(out, "active faults", deployment.faults());
-        appendSection(out, "last events", deployment.recentEvents());
-        if (journal != null) {
-            appendSection(out, "last requests", lastRequests(journal));
+        appendSection(out, "active faults", faults(deployment));
+        appendSection(out, "last events", deployment.launcher().recorder().lines());
+        if (lastRequests != null) {
+            appendSection(out, "last requests", lastRequests);
         }
         return out.toString();
     }
 
     /** Returns a line for each node, sentinel and proxy, in start order. Must be called in a query. */
-    public static Map<ServerNode, String> serverLines(RedisDeployment deployment) {
-        Map<ServerNode, String> lines = new LinkedHashMap<>();
-        for (ServerNode server : deployment.servers()) {
+    public static Map<Server, String> serverLines(Deployment deployment) {
+        Map<Server, String> lines = new LinkedHashMap<>();
+        for (Server server : deployment.servers()) {
             StringBuilder line = new StringBuilder();
-            if (server instanceof ClusterNode node) {
-                append(line, node);
-            } else if (server instanceof SentinelNode sentinel && deployment instanceof EmbeddedSentinel monitored) {
-                append(line, sentinel, monitored.masterNames());
+            if (server.isRedisNode()) {
+                append(line, server);
+            } else if (server.isSentinel()) {
+                appendSentinel(line, server);
             } else {
-                line.append("proxy ").append(server).append(' ').append(Internals.stateText(server));
+                line.append("proxy ").append(server).append(' ').append(server.stateText());
             }
             lines.put(server, line.toString().strip());
         }
@@ -98,11 +85,11 @@ public final class DeploymentReport {
     }
 
     /** Returns the server processes that have ended by themselves, by node name. */
-    public static Map<String, ProcessExit> exits(RedisDeployment deployment) {
-        return Internals.launcher(deployment).query(() -> {
+    public static Map<String, ProcessExit> exits(Deployment deployment) {
+        return deployment.launcher().query(() -> {
             Map<String, ProcessExit> exits = new LinkedHashMap<>();
-            for (ClusterNode node : deployment.nodes()) {
-                ProcessExit exit = Internals.managedNode(node).exit();
+            for (Server node : deployment.nodes()) {
+                ProcessExit exit = node.managedNode().exit();
                 if (exit != null) {
                     exits.put(node.name(), exit);
                 }
@@ -112,10 +99,11 @@ public final class DeploymentReport {
     }
 
     /** Explains the failed requests that need another server version or a module. */
-    public static List<String> versionHints(RedisDeployment deployment) {
-        List<Map<ServerProfile, List<List<String>>>> failed = Internals.launcher(deployment)
+    public static List<String> versionHints(Deployment deployment) {
+        List<Map<ServerProfile, List<List<String>>>> failed = deployment
+                .launcher()
                 .query(() -> deployment.nodes().stream()
-                        .map(node -> Internals.managedNode(node).failedRequests())
+                        .map(node -> node.managedNode().failedRequests())
                         .toList());
         VersionHints hints = new VersionHints();
         return failed.stream()
@@ -135,17 +123,19 @@ public final class DeploymentReport {
     }
 
     /** Describes the active faults, and the nodes that are not running for another reason. */
-    public static List<String> faults(RedisDeployment deployment) {
-        FaultRegistry registry = Internals.faults(deployment);
+    public static List<String> faults(Deployment deployment) {
+        FaultRegistry registry = deployment.faultRegistry();
         List<String> all = new ArrayList<>();
-        Internals.launcher(deployment).ifOpen(() -> {
-            all.addAll(deployment.network().faults());
+        deployment.launcher().ifOpen(() -> {
+            registry.active().stream()
+                    .filter(entry -> entry.category().isNetwork())
+                    .forEach(entry -> all.add(entry.fault().description()));
             registry.active(Category.NODE).forEach(fault -> all.add(fault.description()));
-            for (ServerNode node : deployment.servers()) {
+            for (Server node : deployment.servers()) {
                 if (!node.isRunning()
                         && registry.find(NodeFault.Kind.PAUSE, node) == null
                         && registry.find(NodeFault.Kind.CRASH, node) == null) {
-                    all.add(node.name() + " is " + Internals.stateText(node));
+                    all.add(node.name() + " is " + node.stateText());
                 }
             }
             registry.active(Category.MIGRATION).forEach(fault -> all.add(fault.description()));
@@ -153,18 +143,18 @@ public final class DeploymentReport {
         return all;
     }
 
-    private static void append(StringBuilder out, ClusterNode node) {
-        NodeStatus status = Internals.managedNode(node).status();
+    private static void append(StringBuilder out, Server node) {
+        NodeStatus status = node.managedNode().status();
         out.append("  ").append(node.name()).append(' ').append(node.address()).append(' ');
-        out.append(Internals.stateText(node)).append(' ');
+        out.append(node.stateText()).append(' ');
         out.append(
                 status.master()
                         ? "master"
-                        : "replica of " + node.master().map(ClusterNode::name).orElse("?"));
+                        : "replica of " + node.master().map(Server::name).orElse("?"));
         if (!status.master()) {
             out.append(status.linkUp() ? " (link up)" : " (link down)");
         }
-        boolean inCluster = node.deployment() instanceof EmbeddedCluster;
+        boolean inCluster = node.deployment().topology().isCluster();
         if (inCluster) {
             out.append(" epoch ").append(status.configEpoch()).append('/').append(status.currentEpoch());
         }
@@ -173,7 +163,7 @@ public final class DeploymentReport {
         if (inCluster) {
             out.append(status.clusterOk() ? " state ok" : " state fail");
         }
-        ServerProfile profile = Internals.managedNode(node).profile();
+        ServerProfile profile = node.managedNode().profile();
         if (profile != ServerProfile.REDIS_7_2) {
             out.append(" version ").append(profile.id());
         }
@@ -189,17 +179,18 @@ public final class DeploymentReport {
         out.append('\n');
     }
 
-    private static void append(StringBuilder out, SentinelNode sentinel, List<String> masters) {
+    private static void appendSentinel(StringBuilder out, Server server) {
+        SentinelView sentinel = server.sentinel();
         out.append("  ")
-                .append(sentinel.name())
+                .append(server.name())
                 .append(' ')
-                .append(sentinel.address())
+                .append(server.address())
                 .append(' ');
-        out.append(Internals.stateText(sentinel)).append(sentinel.isTilted() ? " tilted" : "");
+        out.append(server.stateText()).append(sentinel.isTilted() ? " tilted" : "");
         out.append(" epoch ").append(sentinel.currentEpoch());
-        for (String master : masters) {
+        for (String master : server.deployment().topology().masterNames()) {
             out.append(' ').append(master).append('=');
-            out.append(sentinel.masterOf(master).map(ClusterNode::name).orElse("?"));
+            out.append(sentinel.masterNamed(master).map(Server::name).orElse("?"));
             out.append('/').append(sentinel.configEpochOf(master));
             out.append(sentinel.seesDown(master) ? " (down)" : "");
             out.append(sentinel.isFailingOver(master) ? " (failing over)" : "");
@@ -208,12 +199,12 @@ public final class DeploymentReport {
     }
 
     /** Returns the names of the nodes at these addresses, or the address of a node outside the deployment. */
-    private static String names(ClusterNode observer, Collection<Address> addresses) {
+    private static String names(Server observer, Collection<Address> addresses) {
         return addresses.stream()
                 .map(address -> observer.deployment().nodes().stream()
-                        .filter(node -> Internals.managedNode(node).isAt(address))
+                        .filter(node -> node.managedNode().isAt(address))
                         .findFirst()
-                        .map(ClusterNode::name)
+                        .map(Server::name)
                         .orElseGet(address::toString))
                 .collect(Collectors.joining(","));
     }
@@ -223,13 +214,5 @@ public final class DeploymentReport {
         for (String line : lines) {
             out.append("  ").append(line).append('\n');
         }
-    }
-
-    /** Returns the last completed requests, followed by those that are still blocked. */
-    private static List<String> lastRequests(Journal journal) {
-        List<JournalEntry> all = journal.entries();
-        return Stream.concat(all.stream().skip(Math.max(0, all.size() - MAX_REQUESTS)), journal.waiting().stream())
-                .map(JournalEntry::toString)
-                .toList();
     }
 }

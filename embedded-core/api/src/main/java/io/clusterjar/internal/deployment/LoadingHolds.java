@@ -1,13 +1,8 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.Await;
-import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.LoadCause;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
@@ -17,14 +12,14 @@ import java.util.List;
 
 /** Keeps nodes in the loading state until their faults are closed. The state is accessed at safepoints only. */
 public final class LoadingHolds {
-    private final RedisDeployment deployment;
+    private final Deployment deployment;
     private final Launcher launcher;
     private final FaultRegistry faults;
     private final NodeController controller;
     /** Includes removed nodes, which a reset may restore. */
-    private final List<ClusterNode> held = new ArrayList<>();
+    private final List<Server> held = new ArrayList<>();
 
-    LoadingHolds(RedisDeployment deployment, Launcher launcher, FaultRegistry faults, NodeController controller) {
+    LoadingHolds(Deployment deployment, Launcher launcher, FaultRegistry faults, NodeController controller) {
         this.deployment = deployment;
         this.launcher = launcher;
         this.faults = faults;
@@ -32,7 +27,7 @@ public final class LoadingHolds {
     }
 
     /** Starts and holds a load, and waits until the node is loading. A failure leaves no hold. */
-    public Fault hold(ClusterNode node, LoadCause cause) {
+    public Fault hold(Server node, LoadCause cause) {
         Fault fault = begin(node, cause);
         if (cause == LoadCause.FULL_SYNC) {
             try {
@@ -45,46 +40,46 @@ public final class LoadingHolds {
         return fault;
     }
 
-    private void awaitSnapshot(ClusterNode node) {
-        ManagedNode managedNode = Internals.managedNode(node);
-        Await await = launcher.runtime().time().isFrozen() ? deployment.await().fastForward() : deployment.await();
-        await.until(
+    private void awaitSnapshot(Server node) {
+        ManagedNode managedNode = node.managedNode();
+        Waiter await = launcher.runtime().time().isFrozen() ? deployment.await().fastForward() : deployment.await();
+        await.poll(
                 node.name() + " loads the snapshot of its master",
                 () -> launcher.query(() -> managedNode.redisNode().loadControl().isWaiting()));
     }
 
     /** Like {@link #hold}, but does not wait for a master's snapshot, which a network fault may delay. */
-    public Fault begin(ClusterNode node, LoadCause cause) {
-        Internals.checkOpen(deployment);
-        EngineLimits.requireEmbedded(deployment, "holdLoading(..)");
-        Fault[] fault = new Fault[1];
-        InternalCalls.atSafepoint(launcher, () -> {
+    public Fault begin(Server node, LoadCause cause) {
+        deployment.checkOpen();
+        deployment.requireEmbedded("holdLoading(..)");
+        Fault fault = deployment.callAtSafepoint(() -> {
             controller.requirePresent(node);
             if (cause == LoadCause.FULL_SYNC && !canSynchronise(node)) {
                 throw new IllegalStateException("cause=FULL_SYNC needs a running replica that is not loading its files,"
-                        + " but " + node.name() + " is a " + Internals.stateText(node)
+                        + " but " + node.name() + " is a " + node.stateText()
                         + (node.isMaster() ? " master" : " replica") + ". Use RESTART");
             }
-            fault[0] = register(node, cause);
+            return register(node, cause);
         });
         try {
             trigger(node, cause);
         } catch (RuntimeException e) {
-            fault[0].close();
+            fault.close();
             throw e;
         }
-        return fault[0];
+        return fault;
     }
 
     /** Returns true if the node can start a full synchronisation now. */
-    public static boolean canSynchronise(ClusterNode node) {
-        return Internals.launcher(node.deployment())
+    public static boolean canSynchronise(Server node) {
+        return node.deployment()
+                .launcher()
                 .query(() -> node.isRunning()
                         && !node.isMaster()
-                        && !Internals.managedNode(node).isLoading());
+                        && !node.managedNode().isLoading());
     }
 
-    private Fault register(ClusterNode node, LoadCause cause) {
+    private Fault register(Server node, LoadCause cause) {
         String description =
                 node.name() + " held in LOADING " + (cause == LoadCause.RESTART ? "after a restart" : "in a full sync");
         return new NodeFault(
@@ -97,13 +92,13 @@ public final class LoadingHolds {
                 .inject(() -> {
                     held.remove(node);
                     held.add(node);
-                    Internals.managedNode(node).setLoadHeld(true);
+                    node.managedNode().setLoadHeld(true);
                     controller.note(node, description);
                 });
     }
 
-    private void trigger(ClusterNode node, LoadCause cause) {
-        ManagedNode managedNode = Internals.managedNode(node);
+    private void trigger(Server node, LoadCause cause) {
+        ManagedNode managedNode = node.managedNode();
         if (cause == LoadCause.FULL_SYNC) {
             InternalCalls.run(() -> launcher.lifecycle()
                     .runOnNode(
@@ -111,7 +106,7 @@ public final class LoadingHolds {
                             () -> managedNode.redisNode().loadControl().requestFullResync()));
             return;
         }
-        InternalCalls.atSafepoint(launcher, () -> {
+        deployment.atSafepoint(() -> {
             controller.stopKeepingData(node);
             controller.startAll(List.of(node));
         });
@@ -119,8 +114,8 @@ public final class LoadingHolds {
     }
 
     /** Ends a hold. The caller or a timer completes a start-up load. */
-    private void release(ClusterNode node) {
-        ManagedNode managedNode = Internals.managedNode(node);
+    private void release(Server node) {
+        ManagedNode managedNode = node.managedNode();
         held.remove(node);
         managedNode.setLoadHeld(false);
         faults.unregister(NodeFault.Kind.LOADING, node);
@@ -134,8 +129,8 @@ public final class LoadingHolds {
     }
 
     /** Ends all holds and returns their nodes. */
-    List<ClusterNode> releaseAll() {
-        List<ClusterNode> nodes = List.copyOf(held);
+    List<Server> releaseAll() {
+        List<Server> nodes = List.copyOf(held);
         nodes.forEach(this::release);
         return nodes;
     }

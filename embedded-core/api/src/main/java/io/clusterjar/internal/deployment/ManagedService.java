@@ -1,87 +1,33 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.Await;
-import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.StableEndpoint;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.managed.ControlPlane;
-import io.clusterjar.internal.managed.EndpointRecord;
 import io.clusterjar.internal.managed.ManagedFailover;
-import java.time.Duration;
-import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the {@link ControlPlane} of a deployment, if it has one, to the API handles. */
+/** The operations of a deployment that need its {@link ControlPlane}. */
 public final class ManagedService {
-    private final RedisDeployment deployment;
-    private final @Nullable ControlPlane control;
-    private final List<StableEndpoint> endpoints;
+    private ManagedService() {}
 
-    /** Creates the service of a deployment without a control plane. */
-    public ManagedService(RedisDeployment deployment) {
-        this.deployment = deployment;
-        this.control = null;
-        this.endpoints = List.of();
-    }
-
-    /** Creates the service of a control plane. {@code handle} creates the API handle of an endpoint. */
-    public ManagedService(
-            RedisDeployment deployment, ControlPlane control, Function<EndpointRecord, StableEndpoint> handle) {
-        this.deployment = deployment;
-        this.control = control;
-        this.endpoints = control.endpoints().stream().map(handle).toList();
-    }
-
-    public @Nullable ControlPlane control() {
-        return control;
-    }
-
-    public List<StableEndpoint> endpoints() {
-        return endpoints;
-    }
-
-    public StableEndpoint endpoint(String name) {
-        return endpoints.stream()
-                .filter(endpoint -> endpoint.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> missing(name, "stableEndpoints(..)"));
-    }
-
-    public StableEndpoint configurationEndpoint() {
-        return endpoint(ControlPlane.CONFIGURATION);
-    }
-
-    private ClusterjarException missing(String feature, String option) {
-        return InternalCalls.failure(
-                Internals.launcher(deployment).name() + " has no " + feature + ": call " + option + " on the builder");
-    }
-
-    /** Called at a safepoint. */
-    public void onReset() {
-        if (control != null) {
-            control.onReset();
-        }
+    /** Creates the exception for a feature that the builder has not enabled. */
+    public static ClusterjarException missing(Deployment deployment, String feature, String option) {
+        return new ClusterjarException(
+                deployment.name() + " has no " + feature + ": call " + option + " on the builder");
     }
 
     /** Runs a planned failover and returns the new master. */
-    public ClusterNode failover(@Nullable ClusterNode replica) {
-        Internals.checkOpen(deployment);
-        ControlPlane plane = control;
+    public static Server failover(Deployment deployment, @Nullable Server replica) {
+        deployment.checkOpen();
+        ControlPlane plane = deployment.controlPlane();
         if (plane == null || !plane.managesFailover()) {
-            throw missing("managed failover", "managedFailover(..)");
+            throw missing(deployment, "managed failover", "managedFailover(..)");
         }
-        ManagedFailover.Planned[] started = new ManagedFailover.Planned[1];
-        InternalCalls.atSafepoint(
-                Internals.launcher(deployment),
-                () -> started[0] = plane.planFailover(replica == null ? null : Internals.managedNode(replica)));
-        ManagedFailover.Planned planned = started[0];
+        ManagedFailover.Planned planned =
+                deployment.callAtSafepoint(() -> plane.planFailover(replica == null ? null : replica.managedNode()));
+
         try {
-            if (!deployment.atOneMoment(planned::isOver)) {
+            if (!deployment.query(planned::isOver)) {
                 // Polling here completes the failover even while the clock is frozen.
                 BooleanSupplier over = () -> {
                     if (plane.isDue(planned)) {
@@ -89,17 +35,17 @@ public final class ManagedService {
                     }
                     return planned.isOver();
                 };
-                InternalCalls.run(() ->
-                        Internals.launcher(deployment).runtime().await(over, Await.DEFAULT_DEADLINE, Duration.ZERO));
+                var unused = deployment.await().tryUntil(over);
             }
         } finally {
-            Internals.launcher(deployment)
+            deployment
+                    .launcher()
                     .ifOpen(() -> plane.abort(planned, "the wait for the replica timed out or was interrupted"));
         }
         if (planned.failure() != null) {
-            throw InternalCalls.failure(
+            throw new ClusterjarException(
                     "The failover to " + planned.target().name() + " was aborted: " + planned.failure());
         }
-        return deployment.node(planned.target().name());
+        return deployment.serverRegistry().serverOf(planned.target());
     }
 }

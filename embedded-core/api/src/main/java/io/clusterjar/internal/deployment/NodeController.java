@@ -1,19 +1,13 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
-import io.clusterjar.ProxyNode;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
@@ -27,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, stops, pauses and crashes nodes, and registers the corresponding faults. */
-public final class NodeController {
-    private final RedisDeployment deployment;
+public final class NodeController implements Resettable {
+    private final Deployment deployment;
     private final Launcher launcher;
     private final FaultRegistry faults;
     /** Null until first used, like {@link #loadingHolds}. Both are set at a safepoint. */
@@ -36,10 +30,13 @@ public final class NodeController {
 
     private @Nullable LoadingHolds loadingHolds;
 
-    public NodeController(RedisDeployment deployment, Launcher launcher, FaultRegistry faults) {
+    NodeController(Deployment deployment) {
         this.deployment = deployment;
-        this.launcher = launcher;
-        this.faults = faults;
+        this.launcher = deployment.launcher();
+        this.faults = deployment.faultRegistry();
+        launcher.requests()
+                .setKillListener(killed -> onKilled(deployment.serverRegistry().serverOf(killed)));
+        deployment.addResettable(this);
     }
 
     public Relocations relocations() {
@@ -60,102 +57,99 @@ public final class NodeController {
         });
     }
 
-    void requirePresent(ServerNode node) {
+    void requirePresent(Server node) {
         if (!deployment.servers().contains(node)) {
             throw new IllegalStateException(node.name() + " was removed from " + launcher.name());
         }
     }
 
     /** Adds a note to the node's lane of the timeline. */
-    void note(ServerNode node, String text) {
+    void note(Server node, String text) {
         launcher.recorder()
                 .record(EventKind.NOTE, launcher.recorder().lane(node.name(), TimelineLane.Type.NODE), null, text);
     }
 
     /** Stops a node like {@code SHUTDOWN SAVE}. Called at a safepoint. */
-    void stopKeepingData(ServerNode node) {
-        if (node instanceof ClusterNode && node.state() != NodeState.DOWN) {
-            Internals.managedNode(node).saveOnShutdown();
+    void stopKeepingData(Server node) {
+        if (node.isRedisNode() && node.state() != NodeState.DOWN) {
+            node.managedNode().saveOnShutdown();
         }
         stop(node);
     }
 
     /** Starts nodes at a safepoint. If some cannot start, it starts the others and then throws. */
-    void startAll(List<ServerNode> nodes) {
+    void startAll(List<Server> nodes) {
         List<RuntimeException> failures = new ArrayList<>();
         nodes.forEach(node -> runCollectingFailure(() -> start(node, false), failures));
         throwFirst(failures);
     }
 
     /** Rejects Redis nodes that this deployment did not start. */
-    private void requireManaged(ServerNode node, String operation) {
-        Internals.checkOpen(deployment);
-        if (node instanceof ClusterNode) {
-            EngineLimits.requireManaged(deployment, operation);
+    private void requireManaged(Server node, String operation) {
+        deployment.checkOpen();
+        if (node.isRedisNode()) {
+            deployment.requireManaged(operation);
         }
     }
 
-    public Fault pause(ServerNode node) {
+    public Fault pause(Server node) {
         requireManaged(node, "pause()");
         return faults.inject(
                 NodeFault.Kind.PAUSE,
                 node,
                 "pause of " + node.name(),
-                () -> launcher.lifecycle().pause(Internals.managedNode(node)),
-                () -> launcher.lifecycle().resume(Internals.managedNode(node)));
+                () -> launcher.lifecycle().pause(node.managedNode()),
+                () -> launcher.lifecycle().resume(node.managedNode()));
     }
 
-    public Fault pause(ServerNode node, Duration duration) {
-        Internals.checkOpen(deployment);
+    public Fault pause(Server node, Duration duration) {
+        deployment.checkOpen();
         if (duration.isNegative() || duration.isZero()) {
             throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be positive");
         }
         TimeLimits.checkMagnitude("duration", duration);
-        Fault[] fault = new Fault[1];
-        InternalCalls.atSafepoint(launcher, () -> {
-            fault[0] = pause(node);
-            launcher.after(duration, fault[0]::close);
+        return deployment.callAtSafepoint(() -> {
+            Fault fault = pause(node);
+            launcher.after(duration, fault::close);
+            return fault;
         });
-        return fault[0];
     }
 
-    public void resume(ServerNode node) {
-        Internals.checkOpen(deployment);
-        InternalCalls.atSafepoint(launcher, () -> {
-            launcher.lifecycle().resume(Internals.managedNode(node));
+    public void resume(Server node) {
+        deployment.checkOpen();
+        deployment.atSafepoint(() -> {
+            launcher.lifecycle().resume(node.managedNode());
             faults.unregister(NodeFault.Kind.PAUSE, node);
         });
     }
 
-    public Fault crash(ServerNode node, CrashMode mode) {
+    public Fault crash(Server node, CrashMode mode) {
         requireManaged(node, "crash()");
-        if (mode == CrashMode.POWER_LOSS && node instanceof ClusterNode) {
-            EngineLimits.requireEmbedded(deployment, "crash(POWER_LOSS)");
+        if (mode == CrashMode.POWER_LOSS && node.isRedisNode()) {
+            deployment.requireEmbedded("crash(POWER_LOSS)");
         }
-        Fault[] fault = new Fault[1];
-        InternalCalls.atSafepoint(launcher, () -> {
+        return deployment.callAtSafepoint(() -> {
             NodeFault existing = faults.find(NodeFault.Kind.CRASH, node);
-            fault[0] = existing == null ? newCrash(node, mode) : existing;
+            return existing == null ? newCrash(node, mode) : existing;
         });
-        return fault[0];
     }
 
-    private Fault newCrash(ServerNode node, CrashMode mode) {
+    private Fault newCrash(Server node, CrashMode mode) {
         NodeFault fault = crashFault(node, mode == CrashMode.PROCESS ? "crash of " : "power loss of ");
         if (node.state() == NodeState.DOWN) {
             return fault; // already down
         }
         return fault.inject(() -> {
             switch (mode) {
-                case PROCESS -> launcher.lifecycle().crash(Internals.managedNode(node));
-                case POWER_LOSS -> launcher.lifecycle().losePower(Internals.managedNode(node));
+                case PROCESS -> launcher.lifecycle().crash(node.managedNode());
+                case POWER_LOSS -> launcher.lifecycle().losePower(node.managedNode());
             }
             faults.unregister(NodeFault.Kind.PAUSE, node);
         });
     }
 
     /** Creates an inactive fault that restarts the node when it is healed. */
-    private NodeFault crashFault(ServerNode node, String prefix) {
+    private NodeFault crashFault(Server node, String prefix) {
         return new NodeFault(
                 faults,
                 NodeFault.Kind.CRASH,
@@ -166,40 +160,43 @@ public final class NodeController {
     }
 
     /** Registers a crash caused by a request fault. Called on the node's event loop. */
-    public void onKilled(ServerNode node) {
+    private void onKilled(Server node) {
         launcher.ifOpen(
                 () -> crashFault(node, "crash of ").inject(() -> faults.unregister(NodeFault.Kind.PAUSE, node)));
     }
 
-    public void stop(ServerNode node) {
+    public void stop(Server node) {
         requireManaged(node, "stop()");
-        InternalCalls.atSafepoint(launcher, () -> {
-            launcher.lifecycle().stop(Internals.managedNode(node));
+        deployment.atSafepoint(() -> {
+            launcher.lifecycle().stop(node.managedNode());
             faults.unregister(NodeFault.Kind.PAUSE, node);
         });
     }
 
-    public void restartManaged(ServerNode node, boolean withoutData) {
+    public void restart(Server node, boolean withoutData) {
         requireManaged(node, withoutData ? "restartWithoutData()" : "restart()");
-        restart(node, withoutData);
+        deployment.atSafepoint(() -> start(node, withoutData));
+        if (!awaitLoaded(node)) {
+            deployment.checkOpen();
+        }
     }
 
     /** Restarts a node as another version. If it cannot start, it stays down and keeps its old version. */
-    public void restartAs(ServerNode node, ServerProfile profile) {
-        Internals.checkOpen(deployment);
-        EngineLimits.requireEmbedded(deployment, "restartAs(..)");
-        ManagedNode managedNode = Internals.managedNode(node);
+    public void restartAs(Server node, ServerProfile profile) {
+        deployment.checkOpen();
+        deployment.requireEmbedded("restartAs(..)");
+        ManagedNode managedNode = node.managedNode();
         managedNode.checkProfile(profile);
         ServerProfile old = managedNode.profile();
         try {
-            InternalCalls.atSafepoint(launcher, () -> {
+            deployment.atSafepoint(() -> {
                 stop(node);
                 managedNode.changeProfile(profile);
-                deployment.timeline().note(node.name() + " restarts as " + profile.id());
+                deployment.note(node.name() + " restarts as " + profile.id());
                 start(node, false);
             });
             if (!awaitLoaded(node)) {
-                Internals.checkOpen(deployment);
+                deployment.checkOpen();
             }
         } catch (StartFailedException e) {
             launcher.ifOpen(() -> {
@@ -211,65 +208,57 @@ public final class NodeController {
         }
     }
 
-    private void restart(ServerNode node, boolean withoutData) {
-        Internals.checkOpen(deployment);
-        InternalCalls.atSafepoint(launcher, () -> start(node, withoutData));
-        if (!awaitLoaded(node)) {
-            Internals.checkOpen(deployment);
-        }
-    }
-
     /** Starts the node at a safepoint. The caller must then call {@link #awaitLoaded}. */
-    private void start(ServerNode node, boolean withoutData) {
-        runStartStep(node, () -> launcher.restart(Internals.managedNode(node), withoutData));
+    private void start(Server node, boolean withoutData) {
+        runStartStep(node, () -> launcher.restart(node.managedNode(), withoutData));
         clearProcessFaults(node);
     }
 
     /**
      * Waits until the node has loaded its data, while other nodes run. Returns false if the deployment closes first.
      */
-    boolean awaitLoaded(ServerNode node) {
+    boolean awaitLoaded(Server node) {
         boolean[] started = new boolean[1];
         boolean open = true;
         while (open && !started[0]) {
             open = launcher.ifOpen(
-                    () -> runStartStep(node, () -> started[0] = launcher.continueStart(Internals.managedNode(node))));
+                    () -> runStartStep(node, () -> started[0] = launcher.continueStart(node.managedNode())));
         }
-        if (open && launcher.query(Internals.managedNode(node)::isLoading)) {
-            InternalCalls.run(() -> launcher.delayedStarts().await(Internals.managedNode(node)));
+        if (open && launcher.query(node.managedNode()::isLoading)) {
+            InternalCalls.run(() -> launcher.delayedStarts().await(node.managedNode()));
         }
         return started[0];
     }
 
     /** Removes a proxy permanently, and runs {@code refreshServers} at the same safepoint. */
-    public void removeProxy(ProxyNode proxy, Runnable refreshServers) {
+    public void removeProxy(Server proxy) {
         launcher.ifOpen(() -> {
-            launcher.proxies().remove(Internals.managedNode(proxy));
+            launcher.proxies().remove(proxy.managedNode());
             clearProcessFaults(proxy);
-            refreshServers.run();
+            deployment.serverRegistry().refresh();
         });
     }
 
-    private static void runStartStep(ServerNode node, Runnable step) {
+    private static void runStartStep(Server node, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException e) {
-            throw InternalCalls.startFailure(node + " cannot start: " + e.getMessage(), e);
+            throw new StartFailedException(node + " cannot start: " + e.getMessage(), e);
         }
     }
 
     /** Unregisters the node's pause and crash faults. */
-    public void clearProcessFaults(ServerNode node) {
+    public void clearProcessFaults(Server node) {
         faults.unregister(NodeFault.Kind.PAUSE, node);
         faults.unregister(NodeFault.Kind.CRASH, node);
     }
 
     /** Heals all faults except paused migrations. If nodes cannot start, it starts the others and then throws. */
     public void healAll(boolean keepClock) {
-        List<ServerNode> down = new ArrayList<>();
-        List<ServerNode> released = new ArrayList<>();
+        List<Server> down = new ArrayList<>();
+        List<Server> released = new ArrayList<>();
         List<RuntimeException> failures = new ArrayList<>();
-        InternalCalls.atSafepoint(launcher, () -> {
+        deployment.atSafepoint(() -> {
             healInPlace(keepClock);
             if (loadingHolds != null) {
                 released.addAll(loadingHolds.releaseAll());
@@ -287,11 +276,19 @@ public final class NodeController {
         throwFirst(failures);
     }
 
-    /**
-     * Heals all faults except crashes, before a reset starts all nodes. Moved nodes are left down, at their original
-     * addresses. Called at a safepoint.
-     */
-    public void healExceptCrashes() {
+    /** Delivers requests that a fault has delayed, so that they execute before the reset and not after it. */
+    @Override
+    public void prepareReset() {
+        if (!deployment.usesRedisServer()
+                && !DeploymentReport.faults(deployment).isEmpty()) {
+            deployment.atSafepoint(this::beforeNodesReset);
+            InternalCalls.run(() -> launcher.runtime().time().settle());
+        }
+    }
+
+    /** Heals every fault except crashes, because the reset starts the nodes that are down. */
+    @Override
+    public void beforeNodesReset() {
         healInPlace(false);
         if (loadingHolds != null) {
             var unused = loadingHolds.releaseAll();
@@ -299,6 +296,12 @@ public final class NodeController {
         if (relocations != null) {
             relocations.reset();
         }
+    }
+
+    /** Removed nodes can have crash faults too. */
+    @Override
+    public void afterNodesReset() {
+        deployment.serverRegistry().currentAndRemovedServers().forEach(this::clearProcessFaults);
     }
 
     private static void throwFirst(List<RuntimeException> failures) {
@@ -319,7 +322,7 @@ public final class NodeController {
 
     /** Heals the faults that need no start or load of a node. Called at a safepoint. */
     private void healInPlace(boolean keepClock) {
-        deployment.network().heal();
+        faults.healNetwork();
         faults.healDisksAndClocks(keepClock);
         deployment.servers().forEach(this::resume);
     }

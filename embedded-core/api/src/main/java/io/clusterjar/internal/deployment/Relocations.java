@@ -3,14 +3,8 @@ package io.clusterjar.internal.deployment;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
 import io.clusterjar.OldAddress;
-import io.clusterjar.ProxyNode;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.internal.EngineLimits;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.Launcher;
@@ -34,15 +28,15 @@ public final class Relocations {
             ConfigKey.CLUSTER_ANNOUNCE_BUS_PORT,
             ConfigKey.REPLICA_ANNOUNCE_PORT);
 
-    private final RedisDeployment deployment;
+    private final Deployment deployment;
     private final Launcher launcher;
     private final FaultRegistry faults;
     private final NodeController controller;
     private final VacatedAddresses vacated;
     /** The original address of each node that is not at it. Includes removed nodes, which a reset may restore. */
-    private final Map<ServerNode, Address> originals = new LinkedHashMap<>();
+    private final Map<Server, Address> originals = new LinkedHashMap<>();
 
-    Relocations(RedisDeployment deployment, Launcher launcher, FaultRegistry faults, NodeController controller) {
+    Relocations(Deployment deployment, Launcher launcher, FaultRegistry faults, NodeController controller) {
         this.deployment = deployment;
         this.launcher = launcher;
         this.faults = faults;
@@ -51,24 +45,24 @@ public final class Relocations {
     }
 
     /** Restarts a node on a free port. */
-    public Fault move(ServerNode node, OldAddress oldAddress) {
+    public Fault move(Server node, OldAddress oldAddress) {
         String description = "new address of " + node.name() + " (old address "
                 + oldAddress.name().toLowerCase(Locale.ROOT) + ")";
         return relocate(List.of(node), description, () -> {
             Address old = leave(node, oldAddress == OldAddress.SILENT);
-            Internals.managedNode(node).moveTo(old.withPort(0));
+            node.managedNode().moveTo(old.withPort(0));
         });
     }
 
     /** Restarts a node on a free port, and {@code successor} at the address that the node has left. */
-    public Fault move(ServerNode node, ServerNode successor) {
+    public Fault move(Server node, Server successor) {
         if (successor == node) {
             throw new IllegalArgumentException("successor=" + successor + " must be another node");
         }
         String description = "new address of " + node.name() + " (old address taken by " + successor.name() + ")";
         return relocate(List.of(node, successor), description, () -> {
             Address old = leave(node, false);
-            Internals.managedNode(node).moveTo(old.withPort(0));
+            node.managedNode().moveTo(old.withPort(0));
             leave(successor, false);
             assign(successor, old);
             if (originals.containsKey(successor)) {
@@ -77,29 +71,29 @@ public final class Relocations {
         });
     }
 
-    private Fault relocate(List<ServerNode> nodes, String description, Runnable changeAddresses) {
-        Internals.checkOpen(deployment);
-        EngineLimits.requireEmbedded(deployment, "restartAtNewAddress(..)");
-        Fault[] fault = new Fault[1];
-        InternalCalls.atSafepoint(launcher, () -> {
+    private Fault relocate(List<Server> nodes, String description, Runnable changeAddresses) {
+        deployment.checkOpen();
+        deployment.requireEmbedded("restartAtNewAddress(..)");
+        Fault fault = deployment.callAtSafepoint(() -> {
             nodes.forEach(this::requireMovable);
             changeAddresses.run();
-            fault[0] = register(nodes, description);
+            Fault registered = register(nodes, description);
             controller.note(nodes.get(0), description);
             controller.startAll(nodes);
+            return registered;
         });
         nodes.forEach(controller::awaitLoaded);
-        return fault[0];
+        return fault;
     }
 
-    private void requireMovable(ServerNode node) {
-        if (node instanceof ProxyNode) {
+    private void requireMovable(Server node) {
+        if (node.isProxy()) {
             throw new UnsupportedOperationException(
                     "restartAtNewAddress(..): " + node.name() + " is a proxy. Close it and start another one instead");
         }
         controller.requirePresent(node);
         for (ConfigKey key : ANNOUNCED_PORTS) {
-            String port = Internals.managedNode(node).initialParameter(key.configName());
+            String port = node.managedNode().initialParameter(key.configName());
             if (!port.equals("0")) {
                 throw new IllegalStateException(node.name() + " cannot announce a new address because it has "
                         + key.configName() + "=" + port + ". Remove that parameter");
@@ -108,10 +102,10 @@ public final class Relocations {
     }
 
     /** Registers a fault on the first node that returns all of them when it is closed. */
-    private Fault register(List<ServerNode> nodes, String description) {
-        List<ServerNode> restarted = new ArrayList<>();
+    private Fault register(List<Server> nodes, String description) {
+        List<Server> restarted = new ArrayList<>();
         Runnable heal = () -> {
-            List<ServerNode> stopped = stopAndReturn(nodes);
+            List<Server> stopped = stopAndReturn(nodes);
             restarted.addAll(stopped);
             controller.startAll(stopped);
         };
@@ -122,9 +116,9 @@ public final class Relocations {
     }
 
     /** Stops a node with its data saved, and returns the address that it leaves. */
-    private Address leave(ServerNode node, boolean silent) {
+    private Address leave(Server node, boolean silent) {
         controller.stopKeepingData(node);
-        ManagedNode managedNode = Internals.managedNode(node);
+        ManagedNode managedNode = node.managedNode();
         Address old = managedNode.lastBoundAddress();
         originals.putIfAbsent(node, old);
         if (managedNode.hasAddress()) { // otherwise an earlier move has failed to start it
@@ -134,9 +128,9 @@ public final class Relocations {
     }
 
     /** Gives a stopped node an address that no other node has. */
-    private void assign(ServerNode node, Address address) {
+    private void assign(Server node, Address address) {
         vacated.assign(node.name(), address);
-        launcher.lifecycle().assignAddress(Internals.managedNode(node), address);
+        launcher.lifecycle().assignAddress(node.managedNode(), address);
         if (originals.remove(node, address)) {
             faults.unregister(NodeFault.Kind.ADDRESS, node);
         }
@@ -146,23 +140,22 @@ public final class Relocations {
      * Stops the moved ones among {@code nodes}, and any nodes that occupy their original addresses, and gives each its
      * original address. Returns those that were up.
      */
-    private List<ServerNode> stopAndReturn(List<ServerNode> nodes) {
-        List<ServerNode> moved =
+    private List<Server> stopAndReturn(List<Server> nodes) {
+        List<Server> moved =
                 new ArrayList<>(nodes.stream().filter(originals::containsKey).toList());
         for (int i = 0; i < moved.size(); i++) {
             Address original = originals.get(moved.get(i));
-            for (ServerNode other : originals.keySet()) {
-                if (Internals.managedNode(other).lastBoundAddress().equals(original) && !moved.contains(other)) {
+            for (Server other : originals.keySet()) {
+                if (other.managedNode().lastBoundAddress().equals(original) && !moved.contains(other)) {
                     moved.add(other);
                 }
             }
         }
-        List<ServerNode> up =
+        List<Server> up =
                 moved.stream().filter(node -> node.state() != NodeState.DOWN).toList();
         moved.forEach(node -> leave(node, false));
-        for (ServerNode node : moved) {
-            Address original =
-                    originals.getOrDefault(node, Internals.managedNode(node).lastBoundAddress());
+        for (Server node : moved) {
+            Address original = originals.getOrDefault(node, node.managedNode().lastBoundAddress());
             assign(node, original);
             controller.note(node, node.name() + " returns to " + original);
         }
@@ -176,11 +169,11 @@ public final class Relocations {
 
     /** Like {@link #returnAll}, but saves no data, and releases the addresses that were used meanwhile. */
     void reset() {
-        List<ServerNode> moved = List.copyOf(originals.keySet());
-        moved.forEach(node -> launcher.lifecycle().crash(Internals.managedNode(node)));
+        List<Server> moved = List.copyOf(originals.keySet());
+        moved.forEach(node -> launcher.lifecycle().crash(node.managedNode()));
         returnAll();
         vacated.releaseAll();
-        moved.forEach(node -> Internals.managedNode(node).forgetFormerAddresses());
+        moved.forEach(node -> node.managedNode().forgetFormerAddresses());
         launcher.nodes().forEach(ManagedNode::forgetFormerAddresses);
     }
 }

@@ -1,12 +1,7 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.ProxyNode;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
@@ -18,29 +13,36 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The servers of a deployment and their lookups. It changes at safepoints, and any thread may read it. */
-public final class ServerRegistry {
-    private final RedisDeployment deployment;
+public final class ServerRegistry implements Resettable {
+    private final Deployment deployment;
     private final Launcher launcher;
     /** Includes removed servers, so that a restored node keeps its identity. */
-    private final List<ServerNode> allServers = new CopyOnWriteArrayList<>();
+    private final List<Server> allServers = new CopyOnWriteArrayList<>();
 
-    private volatile List<ServerNode> servers = List.of();
-    private volatile List<ClusterNode> nodes = List.of();
+    private volatile List<Server> servers = List.of();
+    private volatile List<Server> nodes = List.of();
 
-    public ServerRegistry(RedisDeployment deployment, Launcher launcher) {
+    ServerRegistry(Deployment deployment) {
         this.deployment = deployment;
-        this.launcher = launcher;
+        this.launcher = deployment.launcher();
+        refresh();
+        deployment.addResettable(this);
     }
 
-    public List<ServerNode> servers() {
+    @Override
+    public void afterNodesReset() {
+        refresh();
+    }
+
+    public List<Server> servers() {
         return servers;
     }
 
-    public List<ClusterNode> nodes() {
+    public List<Server> nodes() {
         return nodes;
     }
 
-    public List<ServerNode> currentAndRemovedServers() {
+    public List<Server> currentAndRemovedServers() {
         return List.copyOf(allServers);
     }
 
@@ -49,54 +51,46 @@ public final class ServerRegistry {
         servers = Stream.concat(launcher.nodes().stream(), launcher.proxies().present().stream())
                 .map(this::serverOf)
                 .toList();
-        nodes = NodeLists.redisNodes(servers);
+        nodes = servers.stream().filter(Server::isRedisNode).toList();
     }
 
-    public ServerNode serverOf(ManagedNode managedNode) {
-        for (ServerNode server : allServers) {
-            if (Internals.managedNode(server) == managedNode) {
+    public Server serverOf(ManagedNode managedNode) {
+        for (Server server : allServers) {
+            if (server.managedNode() == managedNode) {
                 return server;
             }
         }
-        ServerNode server = Internals.newServer(deployment, managedNode);
+        Server server = new Server(deployment, managedNode);
         allServers.add(server);
         return server;
     }
 
     /** Returns the current or removed node with this name. Names are never reused. */
-    public ClusterNode currentOrRemovedNode(String name) {
-        return NodeLists.redisNodes(allServers).stream()
+    public Server currentOrRemovedNode(String name) {
+        return allServers.stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
-    public ClusterNode node(String nameIdOrAddress) {
-        for (ClusterNode node : nodes) {
+    public Server node(String nameIdOrAddress) {
+        for (Server node : nodes) {
             if (node.name().equals(nameIdOrAddress) || node.address().equals(nameIdOrAddress)) {
                 return node;
             }
         }
-        for (ClusterNode node : nodes) {
+        for (Server node : nodes) {
             if (node.id().equals(nameIdOrAddress)) {
                 return node;
             }
         }
         throw new IllegalArgumentException("node=" + nameIdOrAddress + " is not one of "
-                + nodes.stream().map(ClusterNode::toString).toList());
+                + nodes.stream().map(Server::toString).toList());
     }
 
-    public ClusterNode node(int index) {
-        List<ClusterNode> all = nodes;
-        if (index < 0 || index >= all.size()) {
-            throw new IllegalArgumentException("index=" + index + " is not within 0 to " + (all.size() - 1));
-        }
-        return all.get(index);
-    }
-
-    public Optional<ClusterNode> nodeAt(Address address) {
-        for (ClusterNode node : nodes) {
-            if (Internals.managedNode(node).isAt(address)) {
+    public Optional<Server> nodeAt(Address address) {
+        for (Server node : nodes) {
+            if (node.managedNode().isAt(address)) {
                 return Optional.of(node);
             }
         }
@@ -108,7 +102,7 @@ public final class ServerRegistry {
      *
      * @param definitions returns the definition of a proxy with the given name
      */
-    public ProxyNode startProxy(String namePrefix, Function<String, NodeDefinition> definitions) {
+    public Server startProxy(String namePrefix, Function<String, NodeDefinition> definitions) {
         long count = allServers.stream()
                 .filter(server -> server.name().startsWith(namePrefix))
                 .count();
@@ -116,9 +110,9 @@ public final class ServerRegistry {
         try {
             ManagedNode managedNode = launcher.proxies().open(definition);
             refresh();
-            return (ProxyNode) serverOf(managedNode);
+            return serverOf(managedNode);
         } catch (UncheckedIOException e) {
-            throw InternalCalls.startFailure(definition.name() + " cannot start: " + e.getMessage(), e);
+            throw new StartFailedException(definition.name() + " cannot start: " + e.getMessage(), e);
         }
     }
 }

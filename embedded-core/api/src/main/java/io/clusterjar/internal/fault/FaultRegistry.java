@@ -1,8 +1,8 @@
 package io.clusterjar.internal.fault;
 
 import io.clusterjar.Fault;
-import io.clusterjar.ServerNode;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.Launcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,12 +163,12 @@ public final class FaultRegistry {
      * @param heal reverts the fault
      */
     public Fault inject(
-            NodeFault.Kind kind, @Nullable ServerNode node, String description, Runnable action, Runnable heal) {
+            NodeFault.Kind kind, @Nullable Server node, String description, Runnable action, Runnable heal) {
         return new NodeFault(this, kind, node, description, heal, null).inject(action);
     }
 
     /** Heals any fault of this kind and returns an inactive fault, for callers that set the default value. */
-    public Fault clear(NodeFault.Kind kind, @Nullable ServerNode node, String description, Runnable heal) {
+    public Fault clear(NodeFault.Kind kind, @Nullable Server node, String description, Runnable heal) {
         InternalCalls.atSafepoint(launcher, () -> {
             heal.run();
             unregister(kind, node);
@@ -177,7 +177,7 @@ public final class FaultRegistry {
     }
 
     /** Unregisters a node fault that was healed by other means. Must be called at a safepoint. */
-    public void unregister(NodeFault.Kind kind, @Nullable ServerNode node) {
+    public void unregister(NodeFault.Kind kind, @Nullable Server node) {
         for (Entry entry : entries) {
             if (entry.fault instanceof NodeFault fault && fault.matches(kind, node)) {
                 fault.unregister();
@@ -196,7 +196,7 @@ public final class FaultRegistry {
     }
 
     /** Returns the active node fault with this kind and node, or null. */
-    public @Nullable NodeFault find(NodeFault.Kind kind, @Nullable ServerNode node) {
+    public @Nullable NodeFault find(NodeFault.Kind kind, @Nullable Server node) {
         for (Entry entry : entries) {
             if (entry.fault instanceof NodeFault fault && fault.matches(kind, node) && fault.isActive()) {
                 return fault;

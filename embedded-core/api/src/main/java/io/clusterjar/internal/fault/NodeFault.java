@@ -3,8 +3,7 @@ package io.clusterjar.internal.fault;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
-import io.clusterjar.ServerNode;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.util.List;
@@ -37,7 +36,7 @@ public final class NodeFault implements Fault {
 
     private final FaultRegistry registry;
     private final Kind kind;
-    private final @Nullable ServerNode node;
+    private final @Nullable Server node;
     private final String description;
     private final Runnable heal;
     private final @Nullable Runnable awaitHealed;
@@ -53,7 +52,7 @@ public final class NodeFault implements Fault {
     public NodeFault(
             FaultRegistry registry,
             Kind kind,
-            @Nullable ServerNode node,
+            @Nullable Server node,
             String description,
             Runnable heal,
             @Nullable Runnable awaitHealed) {
@@ -75,9 +74,9 @@ public final class NodeFault implements Fault {
     }
 
     /** Like {@link #inject(Runnable)}, for a fault that affects other nodes besides its own. */
-    public Fault inject(List<ServerNode> affected, Runnable action) {
+    public Fault inject(List<Server> affected, Runnable action) {
         FaultScope scope = FaultScope.ofNodes(
-                kind.listedAs, affected.stream().map(ServerNode::name).toList());
+                kind.listedAs, affected.stream().map(Server::name).toList());
         return registry.inject(kind == Kind.TCP_RETRIES ? Category.TCP : Category.NODE, scope, () -> {
             action.run();
             registry.unregister(kind, node);
@@ -92,7 +91,7 @@ public final class NodeFault implements Fault {
         registry.remove(this);
     }
 
-    boolean matches(Kind otherKind, @Nullable ServerNode otherNode) {
+    boolean matches(Kind otherKind, @Nullable Server otherNode) {
         return kind == otherKind && node == otherNode;
     }
 
@@ -113,7 +112,7 @@ public final class NodeFault implements Fault {
                 && (node == null
                         || switch (kind) {
                             case PAUSE ->
-                                Internals.managedNode(node).state() == ManagedNode.State.PAUSED; // excludes DEBUG SLEEP
+                                node.managedNode().state() == ManagedNode.State.PAUSED; // excludes DEBUG SLEEP
                             case CRASH -> node.state() == NodeState.DOWN;
                             case ADDRESS, LOADING -> node.deployment().servers().contains(node); // until it is removed
                             default -> true;

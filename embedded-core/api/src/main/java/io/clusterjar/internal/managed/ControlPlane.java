@@ -1,6 +1,7 @@
 package io.clusterjar.internal.managed;
 
 import io.clusterjar.engine.port.time.Skippable;
+import io.clusterjar.internal.deployment.Resettable;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Monitors the nodes of a deployment, keeps its stable endpoints up to date and drives its managed failover. It polls in
  * cluster time and never fails itself. Used only at safepoints.
  */
-public final class ControlPlane implements DeploymentListener {
+public final class ControlPlane implements DeploymentListener, Resettable {
     public static final String PRIMARY = "primary-endpoint";
     public static final String READER = "reader-endpoint";
     public static final String CONFIGURATION = "configuration-endpoint";
@@ -140,7 +141,8 @@ public final class ControlPlane implements DeploymentListener {
     }
 
     /** Restores the initial endpoints without lag. Called after the nodes were reset. */
-    public void onReset() {
+    @Override
+    public void afterNodesReset() {
         if (failover != null) {
             failover.onReset();
         }

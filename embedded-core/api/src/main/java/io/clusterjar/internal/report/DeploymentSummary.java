@@ -1,10 +1,10 @@
 package io.clusterjar.internal.report;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.deployment.DeploymentReport;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.report.Section.Item;
 import io.clusterjar.internal.timeline.FaultHistory;
 import io.clusterjar.internal.timeline.FaultNames;
@@ -27,13 +27,13 @@ public final class DeploymentSummary {
     /** Returns the version hints, the logs of dead servers and the clock offsets, if there are any, and the nodes. */
     public static List<Section> hintsAndNodes(RedisDeployment deployment) {
         List<Section> sections = new ArrayList<>();
-        List<String> hints = DeploymentReport.versionHints(deployment);
+        List<String> hints = DeploymentReport.versionHints(Handles.deployment(deployment));
         if (!hints.isEmpty()) {
             sections.add(
                     Section.of("unsupported requests", ReportText.count(hints.size(), "unsupported request"), hints));
         }
         List<Item> logs = new ArrayList<>();
-        DeploymentReport.exits(deployment)
+        DeploymentReport.exits(Handles.deployment(deployment))
                 .forEach((name, exit) ->
                         logs.add(new Item((name + " " + exit).lines().toList(), 0)));
         if (!logs.isEmpty()) {
@@ -52,10 +52,10 @@ public final class DeploymentSummary {
                 .collect(Collectors.toSet());
         Set<String> changed = Internals.launcher(deployment).recorder().nodesWithChangedRole();
         return Internals.launcher(deployment).query(() -> {
-            Map<ServerNode, String> lines = DeploymentReport.serverLines(deployment);
+            Map<Server, String> lines = DeploymentReport.serverLines(Handles.deployment(deployment));
             List<Item> items = new ArrayList<>();
             lines.forEach((server, line) -> items.add(new Item(line, priority(server, changed, faultWords))));
-            long running = lines.keySet().stream().filter(ServerNode::isRunning).count();
+            long running = lines.keySet().stream().filter(Server::isRunning).count();
             String total = ReportText.count(items.size(), "node");
             return Internals.launcher(deployment).isClosed()
                     ? new Section("nodes (closed; final state)", total + ", closed", items)
@@ -64,9 +64,8 @@ public final class DeploymentSummary {
     }
 
     /** Prefers the nodes that are down, have changed their role or are named by a fault, then the masters. */
-    private static int priority(ServerNode server, Set<String> changedRoles, Set<String> faultWords) {
-        boolean isMaster = server instanceof ClusterNode node
-                && Internals.managedNode(node).status().master();
+    private static int priority(Server server, Set<String> changedRoles, Set<String> faultWords) {
+        boolean isMaster = server.isRedisNode() && server.isMaster();
         return (server.isRunning() ? 0 : 8)
                 + (changedRoles.contains(server.name()) ? 4 : 0)
                 + (faultWords.contains(server.name()) ? 2 : 0)

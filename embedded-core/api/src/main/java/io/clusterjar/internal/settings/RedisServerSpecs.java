@@ -2,13 +2,13 @@ package io.clusterjar.internal.settings;
 
 import io.clusterjar.ExternalData;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ImportedFiles;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.EngineLimits;
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.process.ExternalServerException;
@@ -50,7 +50,7 @@ public final class RedisServerSpecs {
                                 .map(directory -> Path.of(directory, executable)))
                         .filter(Files::isExecutable)
                         .findFirst();
-        return found.orElseThrow(() -> InternalCalls.startFailure(
+        return found.orElseThrow(() -> new StartFailedException(
                 configured != null
                         ? NodeEngine.BINARY_PROPERTY + "=" + configured + " is not an executable file"
                         : "engine PROCESS: found none of " + EXECUTABLES + " on the PATH. Install one, or set "
@@ -63,10 +63,10 @@ public final class RedisServerSpecs {
         try {
             actual = ServerIdentity.ofExecutable(executable);
         } catch (IOException e) {
-            throw InternalCalls.startFailure("engine PROCESS: " + e.getMessage(), e);
+            throw new StartFailedException("engine PROCESS: " + e.getMessage(), e);
         }
         if (actual.filter(identity -> identity.is(requested)).isEmpty()) {
-            throw InternalCalls.startFailure(
+            throw new StartFailedException(
                     "engine PROCESS: version=" + requested.id() + " was requested, but " + executable + " is "
                             + ServerIdentity.describe(actual) + ". Set " + NodeEngine.BINARY_PROPERTY
                             + " to an executable of that version, or do not request a version",
@@ -98,7 +98,7 @@ public final class RedisServerSpecs {
                 ? options.addresses()
                 : List.of(configured.strip().split("\\s*,\\s*"));
         if (seeds.isEmpty()) {
-            throw InternalCalls.startFailure(
+            throw new StartFailedException(
                     "engine EXTERNAL: " + NodeEngine.EXTERNAL_PROPERTY
                             + " is not set. Set it to host:port, or call external(..)",
                     null);
@@ -134,7 +134,7 @@ public final class RedisServerSpecs {
         } catch (ExternalServerException e) {
             throw EngineLimits.of(e);
         } catch (UncheckedIOException e) {
-            throw InternalCalls.startFailure("engine EXTERNAL: " + e.getMessage(), e);
+            throw new StartFailedException("engine EXTERNAL: " + e.getMessage(), e);
         }
     }
 

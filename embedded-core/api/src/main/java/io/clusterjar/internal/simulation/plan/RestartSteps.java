@@ -4,6 +4,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.LoadCause;
 import io.clusterjar.ServerNode;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.deployment.LoadingHolds;
 import io.clusterjar.internal.fault.NodeFault;
@@ -23,16 +24,16 @@ public final class RestartSteps {
 
     /** Holds a node in the loading state, without waiting for it. */
     public static Fault load(FaultSpec spec, ClusterNode node, LoadCause cause) {
-        if (cause == LoadCause.FULL_SYNC && !LoadingHolds.canSynchronise(node)) {
+        if (cause == LoadCause.FULL_SYNC && !LoadingHolds.canSynchronise(Handles.server(node))) {
             return FaultCombinators.inactive(spec);
         }
         LoadingHolds holds = Internals.nodeController(node.deployment()).loadingHolds();
-        return inject(spec, node, NodeFault.Kind.LOADING, () -> holds.begin(node, cause));
+        return inject(spec, node, NodeFault.Kind.LOADING, () -> holds.begin(Handles.server(node), cause));
     }
 
     private static Fault inject(FaultSpec spec, ServerNode node, NodeFault.Kind kind, Runnable injection) {
         var unused = FaultCombinators.tryStart(node, injection);
-        Fault fault = Internals.faults(node.deployment()).find(kind, node);
+        Fault fault = Internals.faults(node.deployment()).find(kind, Handles.server(node));
         if (fault == null) {
             return FaultCombinators.inactive(spec);
         }

@@ -1,0 +1,41 @@
+package io.clusterjar.access;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerNode;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+
+/**
+ * Finds the internal object behind a handle, and the handle of a server. It reads private fields, because public
+ * accessors would be part of the API. Thread-safe.
+ */
+public final class Handles {
+    private static final VarHandle DEPLOYMENT = field(RedisDeployment.class, "internal", Deployment.class);
+    private static final VarHandle SERVER = field(ServerNode.class, "server", Server.class);
+
+    private Handles() {}
+
+    public static Deployment deployment(RedisDeployment handle) {
+        return (Deployment) DEPLOYMENT.get(handle);
+    }
+
+    public static Server server(ServerNode handle) {
+        return (Server) SERVER.get(handle);
+    }
+
+    /** Returns the handle of a Redis node that is part of the deployment. */
+    public static ClusterNode node(RedisDeployment deployment, Server node) {
+        return deployment.node(node.name());
+    }
+
+    private static VarHandle field(Class<?> owner, String name, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("Cannot access " + owner.getName() + "." + name, e);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.clusterjar.internal.deployment;
+
+import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.engine.node.NodeStatus;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A Redis cluster: the nodes divide the slots among themselves and elect their masters. */
+public final class ClusterTopology extends DeploymentTopology {
+    public ClusterTopology(Deployment deployment) {
+        super(deployment);
+    }
+
+    public static int slotOf(String key) {
+        byte[] bytes = Bytes.utf8(key);
+        return Slots.slotOf(bytes, 0, bytes.length);
+    }
+
+    public static void checkSlot(int slot) {
+        if (slot < 0 || slot >= Slots.COUNT) {
+            throw new IllegalArgumentException("slot=" + slot + " is not within 0 to " + (Slots.COUNT - 1));
+        }
+    }
+
+    @Override
+    public boolean isCluster() {
+        return true;
+    }
+
+    @Override
+    public List<Server> mastersForProxies() {
+        return deployment.masters();
+    }
+
+    @Override
+    public String uri() {
+        return ConnectionUri.ofNode(
+                nodes().stream().filter(Server::isRunning).findFirst().orElse(deployment.node(0)));
+    }
+
+    @Override
+    public @Nullable Server masterOrNull(String key) {
+        return masterOfSlotOrNull(slotOf(key));
+    }
+
+    @Override
+    public @Nullable Server masterOfSlotOrNull(int slot) {
+        checkSlot(slot);
+        Server best = null;
+        for (Server node : nodes()) {
+            if (node.isRunning()
+                    && node.managedNode().owns(slot)
+                    && (best == null || node.configEpoch() > best.configEpoch())) {
+                best = node;
+            }
+        }
+        return best;
+    }
+
+    /**
+     * Requires a replication offset above 0, because nodes do not list a replica to clients before that. Open slots are
+     * allowed: a reopened directory can contain unfinished migrations.
+     */
+    @Override
+    boolean isReady() {
+        return hasConsistentSlotMap()
+                && replicated()
+                && nodes().stream().allMatch(node -> node.isMaster() || node.replicationOffset() > 0);
+    }
+
+    /** Also spreads role changes, such as that of a replaced master which a reopened directory has brought back. */
+    @Override
+    public void propagateTopology() {
+        if (!deployment.usesRedisServer()
+                && !deployment.launcher().isReplayable()
+                && !deployment.query(this::agreeOnRoles)) {
+            InternalCalls.run(deployment.launcher()::announce);
+            if (deployment.isNetworkHealthy() && !deployment.clock().isFrozen()) {
+                deployment.await().until("all nodes agree on roles", this::agreeOnRoles);
+            }
+        }
+        super.propagateTopology();
+    }
+
+    @Override
+    boolean isStable() {
+        return deployment.runningNodes().stream()
+                        .noneMatch(
+                                node -> suspectsRunning(node, node.managedNode().status()))
+                && replicated();
+    }
+
+    @Override
+    public boolean converged() {
+        return hasConsistentSlotMap()
+                && nodes().stream().noneMatch(node -> node.managedNode().hasOpenSlots())
+                && replicated()
+                && nodes().stream().noneMatch(this::isFailoverPending);
+    }
+
+    /**
+     * Returns whether a node that is down or paused still owns slots, and the cluster has yet to detect the failure or
+     * to promote a replica. Requires that the running nodes agree on the slot owners.
+     */
+    private boolean isFailoverPending(Server owner) {
+        if (owner.isRunning()) {
+            return false;
+        }
+        List<Server> running = deployment.runningNodes();
+        ManagedNode observer = running.get(0).managedNode();
+        boolean ownsSlots = owner.slots().stream()
+                .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
+                .anyMatch(slot ->
+                        observer.ownerOf(slot).filter(owner.managedNode()::isAt).isPresent());
+        return ownsSlots
+                && running.stream()
+                        .anyMatch(
+                                node -> !node.seesFailed(owner) || node.master().equals(Optional.of(owner)));
+    }
+
+    /** Returns true if the running nodes are all OK, suspect no running node and agree on the slot owners. */
+    private boolean hasConsistentSlotMap() {
+        @Nullable Long firstDigest = null;
+        for (Server node : nodes()) {
+            if (!node.isRunning()) {
+                continue;
+            }
+            NodeStatus status = node.managedNode().status();
+            if (!status.clusterOk() || suspectsRunning(node, status)) {
+                return false;
+            }
+            long digest = node.managedNode().slotMapDigest();
+            if (firstDigest != null && firstDigest != digest) {
+                return false;
+            }
+            firstDigest = digest;
+        }
+        return firstDigest != null;
+    }
+
+    /** Returns true if the observer suspects a running node, or knows it under an old address. */
+    private boolean suspectsRunning(Server observer, NodeStatus status) {
+        for (Server node : nodes()) {
+            if (node.isRunning() && observer.managedNode().doubts(node.managedNode(), status)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns true if every running node knows the role of every running node. The nodes must be embedded. */
+    private boolean agreeOnRoles() {
+        List<NodeInspector> inspectors = new ArrayList<>();
+        for (Server node : deployment.runningNodes()) {
+            inspectors.add(node.inspector());
+        }
+        for (NodeInspector observer : inspectors) {
+            for (NodeInspector other : inspectors) {
+                if (!observer.knowsRoleOf(other)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,137 @@
+package io.clusterjar.internal.deployment;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.launch.OutsideNodes;
+import io.clusterjar.internal.managed.ControlPlane;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The behaviour that differs between cluster, Sentinel and standalone deployments. Conditions are evaluated at a
+ * safepoint. Those on the start path use loops, because a new JVM takes about a millisecond to link each lambda.
+ */
+public abstract sealed class DeploymentTopology permits ClusterTopology, SentinelTopology, StandaloneTopology {
+    final Deployment deployment;
+
+    DeploymentTopology(Deployment deployment) {
+        this.deployment = deployment;
+    }
+
+    final List<Server> nodes() {
+        return deployment.nodes();
+    }
+
+    /** Returns true if the nodes run in cluster mode, with slots, epochs and a bus. */
+    public boolean isCluster() {
+        return false;
+    }
+
+    /** Returns the sentinels, if any. */
+    public List<Server> sentinels() {
+        return List.of();
+    }
+
+    /** Returns the names of the masters that sentinels monitor, if any. */
+    public List<String> masterNames() {
+        return List.of();
+    }
+
+    /** Returns the node that the sentinels report as a master, whether or not it is running. */
+    public Server masterNamed(String name) {
+        throw new ClusterjarException(deployment.name() + " has no sentinels, and thus no master named " + name);
+    }
+
+    /** Returns the first node that started as a master, even if its role has changed since. */
+    public Server initialMaster() {
+        ControlPlane control = deployment.controlPlane();
+        if (control != null && !isCluster()) {
+            return deployment.serverRegistry().serverOf(control.initialMaster());
+        }
+        return nodes().stream()
+                .filter(node -> node.managedNode().startsAsMaster())
+                .findFirst()
+                .orElseGet(() -> deployment.node(0));
+    }
+
+    /** Returns the backends for a proxy, one per shard. */
+    public abstract List<Server> mastersForProxies();
+
+    /** Returns the URI that configures a client. */
+    public abstract String uri();
+
+    /** Returns the running master of a key, or of a master name with Sentinel. Called at a safepoint. */
+    public abstract @Nullable Server masterOrNull(String key);
+
+    /** Returns the running master of a slot. Called at a safepoint. */
+    public abstract @Nullable Server masterOfSlotOrNull(int slot);
+
+    /** Throws if {@link #masterOrNull} would have to guess between independent masters. */
+    public void requireKeyIdentifiesMaster(String key) {}
+
+    /** Throws if {@link #masterOfSlotOrNull} would have to guess between independent masters. */
+    public void requireSlotIdentifiesMaster(int slot) {}
+
+    /** Returns true if all running servers agree on the masters and the replicas are in sync. */
+    public abstract boolean converged();
+
+    /** Returns true if the whole configured topology is available to clients. */
+    abstract boolean isReady();
+
+    /** Returns true if a deployment that started incomplete has stabilised. */
+    boolean isStable() {
+        return replicated();
+    }
+
+    public boolean runningAndReplicated() {
+        return nodes().stream().anyMatch(Server::isRunning)
+                && replicated()
+                && OutsideNodes.areReplicasCaughtUp(deployment.launcher());
+    }
+
+    /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
+    public void propagateTopology() {
+        BooleanSupplier listed = () -> deployment.runningNodes().stream()
+                .allMatch(node -> node.managedNode().listsReplicas());
+        if (!deployment.query(listed::getAsBoolean)) {
+            InternalCalls.run(deployment.launcher()::announce);
+            if (deployment.isNetworkHealthy()) { // a partitioned node would receive the update later
+                deployment.await().until("every node lists every replica", listed);
+            }
+        }
+    }
+
+    /** Returns true if at least one node is running and all running nodes report {@code cluster_state:ok}. */
+    public boolean clusterOk() {
+        List<Server> running = deployment.runningNodes();
+        for (Server node : running) {
+            if (!node.isClusterOk()) {
+                return false;
+            }
+        }
+        return !running.isEmpty();
+    }
+
+    /** Returns true if no node is loading and every running replica of a running master has caught up with it. */
+    boolean replicated() {
+        for (Server node : nodes()) {
+            if (node.isRunning() && node.managedNode().isLoading()) {
+                return false;
+            }
+            if (!node.isRunning() || node.isMaster()) {
+                continue;
+            }
+            Optional<Server> master = node.master();
+            if (master.isPresent() && master.get().isRunning()) {
+                boolean caughtUp = node.isLinkedTo(master.get())
+                        && node.replicationOffset() == master.get().replicationOffset();
+                if (!caughtUp) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+}

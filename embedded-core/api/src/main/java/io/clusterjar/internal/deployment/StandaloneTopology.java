@@ -1,0 +1,106 @@
+package io.clusterjar.internal.deployment;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.internal.launch.StandaloneLayout;
+import io.clusterjar.internal.managed.ControlPlane;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Independent masters with their replicas. Only a control plane, if there is one, promotes a replica. */
+public final class StandaloneTopology extends DeploymentTopology {
+    private final StandaloneLayout shape;
+
+    public StandaloneTopology(Deployment deployment, StandaloneLayout shape) {
+        super(deployment);
+        this.shape = shape;
+    }
+
+    @Override
+    public List<Server> mastersForProxies() {
+        return nodes().stream()
+                .filter(node -> node.managedNode().startsAsMaster())
+                .toList();
+    }
+
+    @Override
+    public String uri() {
+        return ConnectionUri.ofNode(initialMaster());
+    }
+
+    @Override
+    public @Nullable Server masterOrNull(String key) {
+        ControlPlane control = deployment.controlPlane();
+        if (control != null && control.managesFailover()) { // an isolated old master still reports its role
+            Server master = deployment.serverRegistry().serverOf(control.master());
+            return master.isRunning() && master.isMaster() ? master : null;
+        }
+        return nodes().stream()
+                .filter(Server::isRunning)
+                .filter(Server::isMaster)
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable Server masterOfSlotOrNull(int slot) {
+        return masterOrNull("");
+    }
+
+    @Override
+    public void requireKeyIdentifiesMaster(String key) {
+        requireSingleMaster("key \"" + key + "\"");
+    }
+
+    @Override
+    public void requireSlotIdentifiesMaster(int slot) {
+        requireSingleMaster("slot " + slot);
+    }
+
+    private void requireSingleMaster(String subject) {
+        if (shape.masters() > 1) {
+            throw new ClusterjarException(
+                    "The master of " + subject + " is ambiguous: the deployment has " + shape.masters()
+                            + " independent masters. Select a node with deployment.node(index) and use deployment.await().node(..)");
+        }
+    }
+
+    @Override
+    boolean isReady() {
+        return replicated();
+    }
+
+    @Override
+    public boolean converged() {
+        return masterOrNull("") != null
+                && everyGroupHasRunningNode()
+                && followManagedMaster()
+                && nodes().stream().noneMatch(StandaloneTopology::isOrphanedReplica)
+                && replicated();
+    }
+
+    /** Returns false while a managed failover has yet to reconfigure a running node. */
+    private boolean followManagedMaster() {
+        ControlPlane control = deployment.controlPlane();
+        if (control == null || !control.managesFailover()) {
+            return true;
+        }
+        Server master = deployment.serverRegistry().serverOf(control.master());
+        return nodes().stream().allMatch(node -> node == master || !node.isRunning() || node.isLinkedTo(master));
+    }
+
+    /** A group consists of an initial master and its initial replicas. */
+    private boolean everyGroupHasRunningNode() {
+        long groups = nodes().stream()
+                .filter(Server::isRunning)
+                .mapToInt(node -> shape.groupOf(node.managedNode().index()))
+                .distinct()
+                .count();
+        return groups == shape.masters();
+    }
+
+    private static boolean isOrphanedReplica(Server node) {
+        return node.isRunning()
+                && !node.isMaster()
+                && node.master().filter(master -> !master.isRunning()).isPresent();
+    }
+}
