@@ -4,13 +4,18 @@ import io.clusterjar.engine.client.EvalArgs;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.deployment.RedirectTarget;
+import io.clusterjar.internal.client.Redirect;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.Route;
+import io.clusterjar.internal.client.RoutingClient;
+import io.clusterjar.internal.client.Transport;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.RequestClassifier;
 import io.clusterjar.internal.report.InlineState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -33,12 +38,12 @@ public final class LocalClient implements AutoCloseable {
     /** The maximum time that a command waits for its reply, in real time. */
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final int MAX_REDIRECTS = 16;
+    private static final Route.Policy POLICY = new Route.Policy(16, 0, false);
 
     private final RedisDeployment deployment;
     private final @Nullable ServerNode fixedNode;
     private final InProcessConnections links;
-    private final ClusterNode[] owners;
+    private final RoutingClient<ClusterNode> router = new RoutingClient<>(POLICY, new InProcess());
     private @Nullable RequestClassifier classifier;
 
     /** Creates a client of one node, or of the whole cluster if {@code fixedNode} is null. */
@@ -61,7 +66,6 @@ public final class LocalClient implements AutoCloseable {
         this.deployment = deployment;
         this.fixedNode = fixedNode;
         this.links = links;
-        this.owners = new ClusterNode[fixedNode == null ? Slots.COUNT : 0];
     }
 
     /**
@@ -172,34 +176,47 @@ public final class LocalClient implements AutoCloseable {
     }
 
     private RespValue sendWithRedirects(int slot, byte[][] args) {
-        ClusterNode node = slot < 0 ? anyMaster() : owner(slot);
-        boolean asking = false;
-        for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
+        Route<ClusterNode> route = router.route(slot, slot < 0 ? anyMaster() : owner(slot));
+        Reply reply;
+        try {
+            reply = router.execute(route, args);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return switch (route.step()) {
+            case TOO_MANY_REDIRECTS ->
+                throw new ClusterjarException("The command was not served after more than " + POLICY.maxRedirects()
+                        + " redirects\n" + InlineState.of(deployment));
+            case UNKNOWN_TARGET ->
+                throw new ClusterjarException(
+                        "redirected to an address outside the deployment, which only a real client can follow: "
+                                + reply.text() + "\n" + InlineState.of(deployment));
+            default -> reply.value();
+        };
+    }
+
+    /** The in-process connections to the nodes of a cluster. */
+    private final class InProcess implements Transport<ClusterNode> {
+        @Override
+        public Reply call(ClusterNode node, boolean asking, byte[]... command) {
             if (asking) {
                 send(node, node.managedNode().clientNameOf("ASKING"));
             }
-            RespValue reply = send(node, args);
-            if (!(reply instanceof RespValue.ErrorReply error)) {
-                return reply;
-            }
-            ClusterNode next =
-                    switch (error.code()) {
-                        case "MOVED", "ASK" -> redirectTarget(error.text());
-                        case "CLUSTERDOWN" ->
-                            slot < 0 ? node : findOwner(slot); // the node may be partitioned from the new owner
-                        default -> node;
-                    };
-            asking = error.code().equals("ASK");
-            if (next == node && !asking) {
-                return reply;
-            }
-            node = next;
-            if (!asking && slot >= 0) {
-                owners[slot] = node;
-            }
+            return new Reply(send(node, command));
         }
-        throw new ClusterjarException("The command was not served after more than " + MAX_REDIRECTS + " redirects\n"
-                + InlineState.of(deployment));
+
+        @Override
+        public @Nullable ClusterNode nodeAt(String host, int port, ClusterNode from) {
+            return deployment.nodes().stream()
+                    .filter(node -> Redirect.pointsTo(host, port, node.address()))
+                    .findFirst()
+                    .orElse(null);
+        }
+
+        @Override
+        public ClusterNode ownerOf(int slot) {
+            return findOwner(slot);
+        }
     }
 
     private RespValue send(ServerNode node, byte[]... args) {
@@ -210,21 +227,11 @@ public final class LocalClient implements AutoCloseable {
         }
     }
 
-    private ClusterNode redirectTarget(String redirect) {
-        RedirectTarget target = RedirectTarget.of(redirect);
-        return deployment.nodes().stream()
-                .filter(node -> target.pointsTo(node.address()))
-                .findFirst()
-                .orElseThrow(() -> new ClusterjarException(
-                        "redirected to an address outside the deployment, which only a real client can follow: "
-                                + redirect + "\n" + InlineState.of(deployment)));
-    }
-
     private ClusterNode owner(int slot) {
-        ClusterNode cached = owners[slot];
+        ClusterNode cached = router.slots().owner(slot);
         if (cached == null || !cached.isRunning()) {
             cached = findOwner(slot);
-            owners[slot] = cached;
+            router.slots().assign(slot, slot, cached);
         }
         return cached;
     }

@@ -16,8 +16,9 @@ class ModuleBoundaryTest {
     private static final Path SOURCES = Repository.ROOT.resolve("embedded-core/control/src/main/java");
 
     @Test
-    void shouldUseNoInternalPackageWhenCallingTheCore() throws IOException {
-        assertNoMatch("io\\.clusterjar\\.(internal|engine(?!;|\\.port\\.time\\.Durations\\b)|runtime|lua)\\b");
+    void shouldUseOnlyPackagesExportedToItWhenCallingTheCore() throws IOException {
+        assertNoMatch(
+                "io\\.clusterjar\\.(internal(?!\\.client\\.[A-Z])|engine(?!;|\\.port\\.time\\.Durations\\b)|runtime|lua)\\b");
     }
 
     @Test

@@ -53,6 +53,7 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> API_LAYER = resideInAnyPackage(
             ROOT,
             INTERNAL,
+            INTERNAL + ".client..",
             INTERNAL + ".data..",
             INTERNAL + ".deployment..",
             INTERNAL + ".launch..",
@@ -138,7 +139,7 @@ class ArchitectureTest {
 
     /** The exception is {@link ClusterListener}, so that deployment events are declared only once. */
     @ParameterizedTest
-    @ValueSource(strings = {"launch", "process", "timeline"})
+    @ValueSource(strings = {"client", "launch", "process", "timeline"})
     void shouldNotUseTheApiInLowerInternalPackages(String name) {
         noClasses()
                 .that()

@@ -3,8 +3,10 @@ package io.clusterjar.internal.process;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.client.SocketConnection;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -65,18 +67,21 @@ final class ControlRequest {
     }
 
     /** Returns the RESP reply, which is an error for a command that needs its own connection. */
-    byte[] send(ControlConnection server) throws IOException {
+    byte[] send(SocketConnection server) throws IOException {
         if (NEEDS_OWN_CONNECTION.contains(name)) {
             return Bytes.latin1("-ERR '" + name + "' requires a persistent connection\r\n");
         }
         if (!BLOCKING.contains(name)) {
-            return server.call(new byte[][] {request})[0];
+            server.sendEncoded(List.of(request));
+            return server.receiveEncoded();
         }
-        byte[][] replies = server.call(new byte[][] {MULTI, request, EXEC});
-        if (replies[1][0] == '-') {
-            return replies[1];
+        server.sendEncoded(List.of(MULTI, request, EXEC));
+        server.receiveEncoded();
+        byte[] queued = server.receiveEncoded();
+        byte[] all = server.receiveEncoded();
+        if (queued[0] == '-') {
+            return queued;
         }
-        byte[] all = replies[2];
         return all[0] == '*' ? Arrays.copyOfRange(all, PREFIX_BYTES, all.length) : all;
     }
 

@@ -7,8 +7,9 @@ import io.clusterjar.engine.node.ProcessExit;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
-import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -196,7 +197,7 @@ final class ManagedProcess {
             call("CONFIG", "SET", "shutdown-timeout", "0"); // replicas cannot catch up while this thread blocks
             return true;
         } catch (UncheckedIOException e) {
-            return e.getCause() instanceof ControlConnection.ErrorReplyException
+            return e.getCause() instanceof SocketConnection.ErrorReplyException
                     && !String.valueOf(e.getMessage()).contains(" BUSY ");
         }
     }
@@ -246,17 +247,18 @@ final class ManagedProcess {
     String replicaRejection() {
         String user = config.decodedText(ConfigKey.MASTERUSER);
         String password = config.decodedText(ConfigKey.MASTERAUTH);
-        try (ControlConnection replica = new ControlConnection(new Address(HOST, clientPort))) {
-            replica.setTimeout(REPLY_TIMEOUT_MS);
+        try (SocketConnection replica =
+                ServerController.connect(new Address(HOST, clientPort), List.of(), REPLY_TIMEOUT_MS)) {
             if (password.isEmpty()) {
-                byte[] reply = replica.call(new byte[][] {RespWriter.request("PING")})[0];
-                if (Bytes.text(reply).startsWith("-NOAUTH")) {
-                    return Bytes.text(reply).substring(1).strip();
+                Reply reply = replica.call("PING");
+                if (reply.isError("NOAUTH")) {
+                    return reply.text();
                 }
             } else {
-                replica.call(user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password});
+                replica.require(
+                        user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password});
             }
-        } catch (ControlConnection.ErrorReplyException e) {
+        } catch (SocketConnection.ErrorReplyException e) {
             return e.getMessage();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -280,13 +282,13 @@ final class ManagedProcess {
         try {
             return controller().call(args);
         } catch (UncheckedIOException e) {
-            ProcessExit exit = e.getCause() instanceof ControlConnection.ErrorReplyException ? null : awaitExit();
+            ProcessExit exit = e.getCause() instanceof SocketConnection.ErrorReplyException ? null : awaitExit();
             throw exit == null ? e : new UncheckedIOException(processes.binary() + " " + exit, e.getCause());
         }
     }
 
     /** Opens a connection that the caller must close. */
-    ControlConnection connect() {
+    SocketConnection connect() {
         return controller().connect();
     }
 

@@ -4,12 +4,15 @@ import io.clusterjar.engine.fixture.FixtureException;
 import io.clusterjar.engine.persistence.rdb.FunctionsPayload;
 import io.clusterjar.engine.persistence.rdb.PayloadRdbWriter;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
-import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.store.LibraryHeader;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.QuotedText;
+import io.clusterjar.internal.client.Redirect;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +54,7 @@ public final class ProcessExport {
      * @param owners the index of each slot's master, or null for independent masters
      */
     public static void write(List<ManagedNode> masters, int @Nullable [] owners, RdbSink sink) {
-        List<ControlConnection> connections = new ArrayList<>();
+        List<SocketConnection> connections = new ArrayList<>();
         try {
             for (ManagedNode master : masters) {
                 if (master.state() == ManagedNode.State.PAUSED) {
@@ -72,15 +75,15 @@ public final class ProcessExport {
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         } finally {
-            connections.forEach(ControlConnection::close);
+            connections.forEach(SocketConnection::close);
         }
     }
 
-    private static PayloadRdbWriter writeFunctions(List<ControlConnection> connections, RdbSink sink)
+    private static PayloadRdbWriter writeFunctions(List<SocketConnection> connections, RdbSink sink)
             throws IOException {
         List<byte[]> payloads = new ArrayList<>();
-        for (ControlConnection connection : connections) {
-            payloads.add(new Reply(call(connection, "FUNCTION", "DUMP")).bulk());
+        for (SocketConnection connection : connections) {
+            payloads.add(bytes(connection.call("FUNCTION", "DUMP")));
         }
         PayloadRdbWriter writer = new PayloadRdbWriter(sink, payloads.get(0));
         Set<String> names = new HashSet<>();
@@ -96,18 +99,18 @@ public final class ProcessExport {
     }
 
     /** Writes the keys of the slots that the master owns, or those of other slots. */
-    private void writeKeys(ControlConnection connection, int master, boolean owned) throws IOException {
-        Matcher databases = DATABASE.matcher(String.valueOf(connection.call("INFO", "keyspace")));
+    private void writeKeys(SocketConnection connection, int master, boolean owned) throws IOException {
+        Matcher databases =
+                DATABASE.matcher(connection.require("INFO", "keyspace").text());
         while (databases.find()) {
-            connection.call("SELECT", databases.group(1));
+            connection.require("SELECT", databases.group(1));
             String cursor = "0";
             do {
-                Reply page = new Reply(call(connection, "SCAN", cursor, "COUNT", KEYS_PER_PAGE));
-                page.number();
-                cursor = Bytes.text(page.bulk());
+                Reply page = check(connection.call("SCAN", cursor, "COUNT", KEYS_PER_PAGE));
+                cursor = page.at(0).text();
                 List<byte[]> keys = new ArrayList<>();
-                for (long left = page.number(); left > 0; left--) {
-                    byte[] key = page.bulk();
+                for (Reply element : page.at(1).elements()) {
+                    byte[] key = bytes(element);
                     if (owners == null || (owners[Slots.slotOf(key)] == master) == owned) {
                         keys.add(key);
                     }
@@ -117,7 +120,7 @@ public final class ProcessExport {
         }
     }
 
-    private void writePage(ControlConnection connection, int master, int database, List<byte[]> keys)
+    private void writePage(SocketConnection connection, int master, int database, List<byte[]> keys)
             throws IOException {
         List<byte[]> requests = new ArrayList<>();
         for (byte[] key : keys) {
@@ -125,25 +128,33 @@ public final class ProcessExport {
                 if (owners != null) {
                     requests.add(ASKING);
                 }
-                requests.add(ProcessWriter.request(Args.of(Bytes.latin1(command), key)));
+                requests.add(RespWriter.request(new byte[][] {Bytes.latin1(command), key}));
             }
         }
-        byte[][] replies = connection.call(requests.toArray(byte[][]::new));
+        List<Reply> replies = connection.pipeline(requests);
         int step = owners == null ? 1 : 2;
         for (int i = 0; i < keys.size(); i++) {
-            byte[] dump = replies[(2 * i + 1) * step - 1];
-            byte[] expiry = replies[(2 * i + 2) * step - 1];
+            Reply dump = replies.get((2 * i + 1) * step - 1);
+            Reply expiry = replies.get((2 * i + 2) * step - 1);
             if (!isGone(dump) && !isGone(expiry)) {
-                writeKey(master, database, keys.get(i), new Reply(dump).bulk(), new Reply(expiry).number());
+                writeKey(
+                        master,
+                        database,
+                        keys.get(i),
+                        bytes(dump),
+                        Long.parseLong(check(expiry).text()));
             }
         }
     }
 
     /** Returns true if the key has expired or belongs to another node. */
-    private static boolean isGone(byte[] reply) {
-        return List.of("$-1", ":-2", "-ASK ", "-MOVED ").stream()
-                .anyMatch(prefix -> Bytes.text(reply, 0, Math.min(reply.length, prefix.length()))
-                        .equals(prefix));
+    private static boolean isGone(Reply reply) {
+        return switch (reply.type()) {
+            case NIL -> true;
+            case INTEGER -> reply.text().equals("-2");
+            case ERROR -> Redirect.parse(reply.text()) != null;
+            default -> false;
+        };
     }
 
     private void writeKey(int master, int database, byte[] key, byte[] payload, long expireAtMs) {
@@ -157,37 +168,14 @@ public final class ProcessExport {
         }
     }
 
-    private static byte[] call(ControlConnection connection, String... args) throws IOException {
-        return connection.call(new byte[][] {RespWriter.request(args)})[0];
+    private static Reply check(Reply reply) {
+        if (reply.isError()) {
+            throw new FixtureException("a server replied " + reply.readableText());
+        }
+        return reply;
     }
 
-    /** Reads the elements of a complete RESP2 reply in order, without decoding strings. */
-    private static final class Reply {
-        private final byte[] bytes;
-        private int at;
-
-        Reply(byte[] bytes) {
-            if (bytes[0] == '-') {
-                throw new FixtureException(
-                        "a server replied " + Bytes.readable(bytes).substring(1).strip());
-            }
-            this.bytes = bytes;
-        }
-
-        /** Reads an integer, or the length of an array or string. */
-        long number() {
-            int start = at + 1;
-            while (bytes[at] != '\r') {
-                at++;
-            }
-            at += 2;
-            return Long.parseLong(Bytes.text(bytes, start, at - 2 - start));
-        }
-
-        byte[] bulk() {
-            int length = (int) number();
-            at += length + 2;
-            return Arrays.copyOfRange(bytes, at - length - 2, at - 2);
-        }
+    private static byte[] bytes(Reply reply) {
+        return ((RespValue.Bulk) check(reply).value()).bytes();
     }
 }

@@ -18,6 +18,7 @@ import io.clusterjar.engine.port.net.Transport;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.internal.client.SocketConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +127,7 @@ final class ProcessNode extends RemoteNode {
     }
 
     /** Opens a connection that bypasses all faults. The caller must close it. */
-    ControlConnection connectDirectly() {
+    SocketConnection connectDirectly() {
         processes.onTraffic(); // invalidates the cached reports
         return server.connect();
     }

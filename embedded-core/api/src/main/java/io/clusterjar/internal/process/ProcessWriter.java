@@ -4,22 +4,23 @@ import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
 
 /** Pipelines commands to a server process, each in its database. Throws {@link UncheckedIOException} if one fails. */
 public final class ProcessWriter implements ObjIntConsumer<Args>, AutoCloseable {
     private static final int BATCH_BYTES = 64 * 1024;
-    /** A payload ends with its version and checksum, and the reply with CRLF. */
-    private static final int VERSION_FROM_END_BYTES = 12;
+    /** A payload ends with its version and checksum. */
+    private static final int VERSION_FROM_END_BYTES = 10;
 
     private final ManagedNode node;
-    private final ControlConnection connection;
+    private final SocketConnection connection;
     private final List<byte[]> batch = new ArrayList<>();
     private long batchBytes;
     private int selected;
@@ -32,23 +33,12 @@ public final class ProcessWriter implements ObjIntConsumer<Args>, AutoCloseable 
     /** Returns the newest payload format that the server reads, which need not be that of the default version. */
     public RdbDialect dialect() {
         try {
-            byte[] reply = connection.call(new byte[][] {RespWriter.request("FUNCTION", "DUMP")})[0];
-            if (reply[0] == '-') {
-                throw new IOException(Bytes.readable(reply).substring(1).strip());
-            }
-            return RdbDialect.ofVersion(Bytes.shortLe(reply, reply.length - VERSION_FROM_END_BYTES));
+            byte[] payload =
+                    Bytes.latin1(check(connection.call("FUNCTION", "DUMP")).text());
+            return RdbDialect.ofVersion(Bytes.shortLe(payload, payload.length - VERSION_FROM_END_BYTES));
         } catch (IOException e) {
             throw failure(e);
         }
-    }
-
-    static byte[] request(Args args) {
-        RespWriter out = new RespWriter();
-        out.array(args.count());
-        for (int i = 0; i < args.count(); i++) {
-            out.bulk(args.buffer(), args.offset(i), args.length(i));
-        }
-        return Arrays.copyOf(out.buffer(), out.length());
     }
 
     @Override
@@ -57,7 +47,7 @@ public final class ProcessWriter implements ObjIntConsumer<Args>, AutoCloseable 
             selected = database;
             batch.add(RespWriter.request("SELECT", Integer.toString(database)));
         }
-        byte[] request = request(args);
+        byte[] request = RespWriter.request(args.toArray());
         batch.add(request);
         batchBytes += request.length;
         if (batchBytes >= BATCH_BYTES) {
@@ -70,7 +60,7 @@ public final class ProcessWriter implements ObjIntConsumer<Args>, AutoCloseable 
         send();
         if (save) {
             try {
-                connection.call("SAVE");
+                connection.require("SAVE");
             } catch (IOException e) {
                 throw failure(e);
             }
@@ -79,16 +69,21 @@ public final class ProcessWriter implements ObjIntConsumer<Args>, AutoCloseable 
 
     private void send() {
         try {
-            for (byte[] reply : connection.call(batch.toArray(byte[][]::new))) {
-                if (reply[0] == '-') {
-                    throw new IOException(Bytes.readable(reply).substring(1).strip());
-                }
+            for (Reply reply : connection.pipeline(batch)) {
+                check(reply);
             }
         } catch (IOException e) {
             throw failure(e);
         }
         batch.clear();
         batchBytes = 0;
+    }
+
+    private static Reply check(Reply reply) throws IOException {
+        if (reply.isError()) {
+            throw new IOException(reply.readableText());
+        }
+        return reply;
     }
 
     private UncheckedIOException failure(IOException cause) {

@@ -1,13 +1,17 @@
 package io.clusterjar.internal.process;
 
+import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,14 +41,12 @@ final class ServerController {
                     Stream.of(new String[] {"CLUSTER", "INFO"}, new String[] {"CLUSTER", "NODES"}))
             .toList();
 
-    private static final byte[] PING = RespWriter.request("PING");
-
     private final Address server;
     private final List<String> credentials;
     private final boolean cluster;
     private final LongSupplier traffic;
 
-    private @Nullable ControlConnection connection;
+    private @Nullable SocketConnection connection;
     private boolean closed;
     /** True if the last state query could not connect. */
     private boolean unreachable;
@@ -79,7 +81,8 @@ final class ServerController {
 
     /** Returns true if the server has this PID, and is not another one that bound the port first. */
     boolean isProcess(long pid) throws IOException {
-        String info = call(TIMEOUT_MS, channel -> text(channel.call("INFO", "server")));
+        String info =
+                call(TIMEOUT_MS, channel -> channel.require("INFO", "server").text());
         return info.contains("process_id:" + pid + "\r");
     }
 
@@ -93,8 +96,7 @@ final class ServerController {
     @Nullable
     Object call(String... args) {
         try {
-            return call(TIMEOUT_MS, channel -> channel.callAll(List.<String[]>of(args)))
-                    .get(0);
+            return toJava(call(TIMEOUT_MS, channel -> channel.require(args)));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
@@ -109,7 +111,7 @@ final class ServerController {
         ControlRequest request = new ControlRequest(args);
         try {
             if (connection != null) { // the server may have closed the connection
-                var unused = call(TIMEOUT_MS, channel -> channel.call(new byte[][] {PING}));
+                var unused = call(TIMEOUT_MS, channel -> channel.call("PING"));
             }
             return request.send(connection(TIMEOUT_MS));
         } catch (IOException e) {
@@ -124,7 +126,7 @@ final class ServerController {
 
     @FunctionalInterface
     private interface Query<T> {
-        T run(ControlConnection channel) throws IOException;
+        T run(SocketConnection channel) throws IOException;
     }
 
     /**
@@ -135,7 +137,7 @@ final class ServerController {
         boolean reused = connection != null;
         try {
             return query.run(connection(timeoutMs));
-        } catch (ControlConnection.ErrorReplyException e) {
+        } catch (SocketConnection.ErrorReplyException e) {
             throw e;
         } catch (SocketTimeoutException e) {
             disconnect();
@@ -155,8 +157,8 @@ final class ServerController {
     }
 
     /** Returns the connection with the given reply timeout, and connects if necessary. */
-    private ControlConnection connection(int timeoutMs) throws IOException {
-        ControlConnection channel = connection;
+    private SocketConnection connection(int timeoutMs) throws IOException {
+        SocketConnection channel = connection;
         if (channel == null) {
             channel = connect(timeoutMs);
             connection = channel;
@@ -166,7 +168,7 @@ final class ServerController {
     }
 
     /** Opens another authenticated connection, which the caller must close. */
-    ControlConnection connect() {
+    SocketConnection connect() {
         try {
             return connect(TIMEOUT_MS);
         } catch (IOException e) {
@@ -174,23 +176,27 @@ final class ServerController {
         }
     }
 
-    private ControlConnection connect(int timeoutMs) throws IOException {
-        ControlConnection channel = new ControlConnection(server);
+    private SocketConnection connect(int timeoutMs) throws IOException {
+        SocketConnection channel = connect(server, credentials, timeoutMs);
         try {
-            channel.setTimeout(timeoutMs);
-            if (!credentials.isEmpty()) {
-                channel.call(
-                        Stream.concat(Stream.of("AUTH"), credentials.stream()).toArray(String[]::new));
-            }
-            channel.call("PING");
+            channel.require("PING");
             if (cluster) {
-                channel.call("READONLY");
+                channel.require("READONLY");
             }
             return channel;
         } catch (IOException e) {
             channel.close();
             throw e;
         }
+    }
+
+    /** Opens a connection without a limit on replies, which can hold the largest value of a server. */
+    static SocketConnection connect(Address server, List<String> credentials, int timeoutMs) throws IOException {
+        return new SocketConnection(
+                server.host(),
+                server.port(),
+                new SocketConnection.Options(
+                        timeoutMs, Integer.MAX_VALUE, new SocketConnection.Login(credentials, true), null));
     }
 
     private void disconnect() {
@@ -234,13 +240,14 @@ final class ServerController {
     private void refresh(int timeoutMs) throws IOException {
         long startNs = System.nanoTime();
         long startTraffic = traffic.getAsLong();
-        List<@Nullable Object> replies =
-                call(timeoutMs, channel -> channel.callAll(cluster ? CLUSTER_QUERIES : STANDALONE_QUERIES));
+        List<String[]> queries = cluster ? CLUSTER_QUERIES : STANDALONE_QUERIES;
+        List<byte[]> requests = queries.stream().map(RespWriter::request).toList();
+        List<String> texts = new ArrayList<>();
+        for (Reply reply : call(timeoutMs, channel -> channel.pipeline(requests))) {
+            texts.add(String.valueOf(toJava(SocketConnection.require(queries.get(texts.size())[0], reply))));
+        }
         report = ServerReport.of(
-                server,
-                text(replies.get(0)) + text(replies.get(1)) + text(replies.get(2)),
-                cluster ? text(replies.get(3)) : "",
-                cluster ? text(replies.get(4)) : "");
+                server, String.join("", texts.subList(0, 3)), cluster ? texts.get(3) : "", cluster ? texts.get(4) : "");
         reportedNs = startNs;
         reportedTraffic = startTraffic;
         unreachable = false;
@@ -250,8 +257,8 @@ final class ServerController {
         return unreachable;
     }
 
-    private static String text(@Nullable Object reply) {
-        return reply instanceof String text ? text : "";
+    private static @Nullable Object toJava(Reply reply) {
+        return JavaReplyDecoder.of(reply.value(), IllegalStateException::new);
     }
 
     // ---- settings

@@ -3,7 +3,6 @@ package io.clusterjar.control.client;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.clusterjar.ClientView;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.ServerNode;
 import io.clusterjar.control.export.JavaSource;
 import io.clusterjar.control.export.WriteRun;
@@ -170,9 +169,7 @@ public final class ClientRoutes {
                 view.placedWith().map(ServerNode::name).orElse(null),
                 Writers.of(session).isWriting(view.name()),
                 view.addresses(),
-                session.deployment() instanceof EmbeddedSentinel deployment
-                        ? deployment.sentinels().stream().map(view::addressOf).toList()
-                        : List.of(),
+                session.topology().sentinels().stream().map(view::addressOf).toList(),
                 nodes);
     }
 
@@ -321,7 +318,7 @@ public final class ClientRoutes {
     private static List<String> arguments(RunCommand body) {
         if (body.line() == null) {
             return ApiException.require(body.args(), "args").stream()
-                    .map(NodeConnection::bytesOf)
+                    .map(RedisCli::bytesOf)
                     .toList();
         }
         if (body.args() != null) {

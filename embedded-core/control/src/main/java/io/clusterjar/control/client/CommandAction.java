@@ -121,6 +121,6 @@ final class CommandAction {
     }
 
     private static boolean isText(String bytes) {
-        return NodeConnection.bytesOf(text(bytes)).equals(bytes);
+        return RedisCli.bytesOf(text(bytes)).equals(bytes);
     }
 }

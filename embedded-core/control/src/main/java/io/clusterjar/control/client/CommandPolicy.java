@@ -1,8 +1,8 @@
 package io.clusterjar.control.client;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -121,9 +121,9 @@ final class CommandPolicy {
                         "default",
                         CommandRunner.SCRIPT_USER,
                         deployment.username(),
-                        deployment instanceof EmbeddedSentinel sentinels ? sentinels.sentinelUsername() : "")
+                        TopologyStrategy.of(deployment).sentinelUsername())
                 .filter(user -> !user.isEmpty())
-                .map(NodeConnection::bytesOf)
+                .map(RedisCli::bytesOf)
                 .toList();
         return users.filter(reserved::contains)
                 .findFirst()

@@ -1,7 +1,6 @@
 package io.clusterjar.control.client;
 
 import io.clusterjar.ClientView;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.NodeState;
 import io.clusterjar.ProxyNode;
@@ -10,9 +9,13 @@ import io.clusterjar.ServerNode;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.SessionState;
+import io.clusterjar.control.session.TopologyStrategy;
 import io.clusterjar.control.state.WriterActivity;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,9 +71,9 @@ final class CommandRunner implements SessionState {
                         + (node.state() == NodeState.PAUSED ? "paused; resume it first" : "down; restart it first"));
             }
             ClientView view = viewFor(node);
-            int port = view == null ? node.port() : view.portOf(node);
-            try (NodeConnection connection = NodeConnection.open(node, port, MAX_REPLY_BYTES, REAL_TIME_LIMIT)) {
-                Result result = exchange(node, connection, args, field);
+            ClusterTimeout timeout = new ClusterTimeout(deployment, REAL_TIME_LIMIT);
+            try (SocketConnection connection = ViewTransport.connect(node, view, MAX_REPLY_BYTES, timeout)) {
+                Result result = exchange(node, connection, timeout, args, field);
                 return view == null ? result : withOwnPorts(result, view);
             } catch (IOException e) {
                 throw ApiException.conflict("The command was not sent to " + node.name() + ": " + e.getMessage());
@@ -99,11 +102,12 @@ final class CommandRunner implements SessionState {
                 : deployment.clientView(WriterActivity.COMMAND_VIEW).placeWith(node);
     }
 
-    private Result exchange(ServerNode node, NodeConnection connection, List<String> typed, String field)
+    private Result exchange(
+            ServerNode node, SocketConnection connection, ClusterTimeout timeout, List<String> typed, String field)
             throws IOException {
         List<String> args = new ArrayList<>(typed);
         if (!(node instanceof ProxyNode)) { // proxies do not answer COMMAND INFO, and forward only data commands
-            connection.send(List.of("COMMAND", "INFO", typed.get(0)));
+            connection.send(encode(List.of("COMMAND", "INFO", typed.get(0))));
             Reply info = connection.receive();
             if (!info.isError()) {
                 String original = info.at(0).at(0).text();
@@ -127,19 +131,20 @@ final class CommandRunner implements SessionState {
             String name = ApiException.quote(command.replace('|', ' ').toUpperCase(Locale.ROOT));
             throw new ApiException(400, "command-refused", name + " is refused: " + refusal.get(), field);
         }
-        return script ? runScript(connection, typed, args) : send(connection, typed, args);
+        return script ? runScript(connection, timeout, typed, args) : send(connection, typed, args);
     }
 
     /** Runs a script as a user without administrative commands, because its text does not show what it calls. */
-    private Result runScript(NodeConnection connection, List<String> typed, List<String> args) throws IOException {
+    private Result runScript(SocketConnection connection, ClusterTimeout timeout, List<String> typed, List<String> args)
+            throws IOException {
         String password = UUID.randomUUID().toString();
-        String channels = deployment instanceof EmbeddedSentinel ? "resetchannels" : "allchannels";
+        String channels = TopologyStrategy.of(deployment).sentinels().isEmpty() ? "allchannels" : "resetchannels";
         String rules = "reset on >" + password + " allkeys " + channels + " +@all -@admin -migrate +acl|deluser";
         requireOk(connection.call(("ACL SETUSER " + SCRIPT_USER + " " + rules).split(" ", -1)));
         requireOk(connection.call("AUTH", SCRIPT_USER, password));
-        connection.expectScript();
-        connection.send(typed);
-        connection.send(List.of("ACL", "DELUSER", SCRIPT_USER));
+        timeout.expectScript();
+        connection.send(encode(typed));
+        connection.send(encode(List.of("ACL", "DELUSER", SCRIPT_USER)));
         Result result = receive(connection, args);
         if (result.answered()) {
             connection.receive();
@@ -153,17 +158,17 @@ final class CommandRunner implements SessionState {
         }
     }
 
-    private static Result send(NodeConnection connection, List<String> typed, List<String> args) throws IOException {
-        connection.send(typed);
+    private static Result send(SocketConnection connection, List<String> typed, List<String> args) throws IOException {
+        connection.send(encode(typed));
         return receive(connection, args);
     }
 
-    private static Result receive(NodeConnection connection, List<String> args) {
+    private static Result receive(SocketConnection connection, List<String> args) {
         String command = CommandPolicy.nameOf(args);
         try {
             Reply reply = connection.receive();
             return new Result(args, RedisCli.format(command, reply), reply.isError(), true);
-        } catch (Reply.TooLargeException e) {
+        } catch (SocketConnection.UnusableReplyException e) {
             return failure(args, "The command was executed, but " + e.getMessage(), false);
         } catch (SocketTimeoutException e) {
             String advice = CommandPolicy.runsScript(command)
@@ -173,6 +178,12 @@ final class CommandRunner implements SessionState {
         } catch (IOException e) {
             return failure(args, "No reply: " + e.getMessage(), false);
         }
+    }
+
+    private static byte[][] encode(List<String> args) {
+        return args.stream()
+                .map(arg -> arg.getBytes(StandardCharsets.ISO_8859_1))
+                .toArray(byte[][]::new);
     }
 
     private static Result failure(List<String> args, String message, boolean answered) {

@@ -3,6 +3,8 @@ package io.clusterjar.control.client;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection.UnusableReplyException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,11 +18,19 @@ final class RedisCli {
             memory|malloc-stats
             """);
 
+    /** The maximum nesting of arrays, which bounds the indentation. */
+    private static final int MAX_DEPTH = 32;
+
     private static final String ESCAPE_LETTERS = "nrtba";
     private static final String ESCAPED_CHARACTERS = "\n\r\t\b\007";
     private static final String SPACES = " \t\n\r\f\013";
 
     private RedisCli() {}
+
+    /** Returns the UTF-8 encoding of a text, one character per byte. */
+    static String bytesOf(String text) {
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
 
     /**
      * Splits a line into arguments, like {@code sdssplitargs}.
@@ -28,7 +38,7 @@ final class RedisCli {
      * @throws IllegalArgumentException if a quote is not closed, or is followed by something other than a space
      */
     static List<String> split(String text) {
-        String line = NodeConnection.bytesOf(text);
+        String line = bytesOf(text);
         List<String> args = new ArrayList<>();
         int i = 0;
         while (i < line.length()) {
@@ -97,33 +107,36 @@ final class RedisCli {
     }
 
     /** Formats the reply to a command, which is named as in {@link AllowLists#COMMANDS}. */
-    static String format(String command, Reply reply) {
+    static String format(String command, Reply reply) throws UnusableReplyException {
         return RAW_OUTPUT.contains(command) && reply.type() == Reply.Type.BULK
                 ? printable(reply.text().replace("\r\n", "\n").stripTrailing())
-                : format(reply, "");
+                : format(reply, "", 0);
     }
 
-    private static String format(Reply reply, String indent) {
+    private static String format(Reply reply, String indent, int depth) throws UnusableReplyException {
         return switch (reply.type()) {
             case STATUS -> printable(reply.text());
             case ERROR -> "(error) " + printable(reply.text());
             case INTEGER -> "(integer) " + reply.text();
             case BULK -> quote(reply.text());
             case NIL -> "(nil)";
-            case ARRAY -> reply.elements().isEmpty() ? "(empty array)" : formatArray(reply.elements(), indent);
+            case ARRAY -> formatArray(reply.elements(), indent, depth);
         };
     }
 
-    private static String formatArray(List<Reply> elements, String indent) {
+    private static String formatArray(List<Reply> elements, String indent, int depth) throws UnusableReplyException {
+        if (depth == MAX_DEPTH) {
+            throw new UnusableReplyException("the reply is nested more than " + MAX_DEPTH + " levels deep");
+        }
         int width = String.valueOf(elements.size()).length();
         String nested = indent + " ".repeat(width + 2);
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < elements.size(); i++) {
             String number = String.valueOf(i + 1);
             out.append(i == 0 ? "" : "\n" + indent).append(" ".repeat(width - number.length()));
-            out.append(number).append(") ").append(format(elements.get(i), nested));
+            out.append(number).append(") ").append(format(elements.get(i), nested, depth + 1));
         }
-        return out.toString();
+        return elements.isEmpty() ? "(empty array)" : out.toString();
     }
 
     private static String quote(String bytes) {

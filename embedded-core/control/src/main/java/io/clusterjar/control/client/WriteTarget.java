@@ -2,9 +2,9 @@ package io.clusterjar.control.client;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SlotRange;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -25,15 +25,16 @@ record WriteTarget(String tag, String masterName, List<ClusterNode> seeds) {
     static WriteTarget of(RedisDeployment deployment, @Nullable ClusterNode placedWith, @Nullable String key) {
         return deployment.atOneMoment(() -> {
             ClusterNode near = placedWith != null ? placedWith : deployment.node(0);
-            if (deployment instanceof EmbeddedCluster) {
+            TopologyStrategy topology = TopologyStrategy.of(deployment);
+            if (topology.hasSlots()) {
                 return new WriteTarget(key != null ? key : tagIn(masterOf(near)), "", List.of(near));
             }
             String tag = key != null ? key : TAG_PREFIX + 0;
-            if (!(deployment instanceof EmbeddedSentinel sentinels)) {
+            List<String> names = topology.masterNames();
+            if (names.isEmpty()) {
                 return new WriteTarget(tag, "", groupOf(near));
             }
             // The initial masters come first, in the order of their names, and then the replicas of each in turn.
-            List<String> names = sentinels.masterNames();
             int replicas = Math.max(1, deployment.nodes().size() / names.size() - 1);
             int index = deployment.nodes().indexOf(near);
             int group = index < names.size() ? index : (index - names.size()) / replicas;

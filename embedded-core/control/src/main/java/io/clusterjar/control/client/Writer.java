@@ -2,17 +2,28 @@ package io.clusterjar.control.client;
 
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ServerNode;
 import io.clusterjar.TimelineClient;
 import io.clusterjar.control.export.WriteRun;
 import io.clusterjar.control.export.WriteRun.Outcome;
+import io.clusterjar.control.session.TopologyStrategy;
+import io.clusterjar.internal.client.MasterQuery;
+import io.clusterjar.internal.client.Redirect;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.Route;
+import io.clusterjar.internal.client.RoutingClient;
+import io.clusterjar.internal.client.SlotMap;
+import io.clusterjar.internal.client.Transport.NotSentException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in client of one view. It sends {@code SET}, follows redirects and never repeats a write. Thread-safe. */
@@ -20,7 +31,10 @@ final class Writer {
     /** Key numbers start again after this one, which bounds the keys of one client and hash tag. */
     static final int MAX_KEYS = 10_000;
 
-    private static final int MAX_REDIRECTS = 5;
+    private static final Route.Policy POLICY = new Route.Policy(5, 0, true);
+
+    /** The number of cluster nodes or sentinels that are asked for the master. */
+    private static final int MAX_ASKED = 3;
 
     /** Ends a batch on a slow link. The remaining writes are not sent. */
     private static final Duration MAX_BATCH_TIME = Duration.ofSeconds(30);
@@ -43,24 +57,25 @@ final class Writer {
     }
 
     private final ClientView view;
-    private final ViewConnections connections;
-    private final MasterDiscovery discovery;
+    private final TopologyStrategy topology;
+    private final ViewTransport transport;
+    private final RoutingClient<ServerNode> client;
+    private final List<Redirect> redirects = new ArrayList<>();
     private volatile boolean closed;
     private @Nullable ClusterNode placedWith;
     private @Nullable WriteTarget defaultTarget;
     private @Nullable WriteTarget target;
-    private @Nullable ClusterNode master;
+    private @Nullable ServerNode master;
     private int number;
-    private int moved;
-    private int ask;
 
     /** Why the rest of the current batch is not sent. */
     private @Nullable String abandoned;
 
     Writer(ClientView view) {
         this.view = view;
-        this.connections = new ViewConnections(view);
-        this.discovery = new MasterDiscovery(view, connections);
+        this.topology = TopologyStrategy.of(view.deployment());
+        this.transport = new ViewTransport(view);
+        this.client = new RoutingClient<>(POLICY, transport);
     }
 
     /** Returns the target for a key. The default target changes only when the view is placed with another node. */
@@ -75,14 +90,13 @@ final class Writer {
 
     /** Sends writes one after the other. After a timeout, or without a reachable master, the rest is not sent. */
     synchronized Batch write(WriteTarget next, int count) {
-        if (!next.equals(target) || view.deployment() instanceof EmbeddedSentinel) {
+        if (!next.equals(target) || !next.masterName().isEmpty()) {
             target = next; // with sentinels, asking before each batch stands for listening to +switch-master
             master = null;
         }
-        moved = 0;
-        ask = 0;
+        redirects.clear();
         abandoned = null;
-        connections.beginBatch();
+        transport.recheck();
         long startNs = System.nanoTime();
         List<WriteRun> runs = new ArrayList<>();
         try {
@@ -96,12 +110,13 @@ final class Writer {
                 append(runs, abandoned != null ? result(next, Outcome.UNKNOWN, null, abandoned) : writeOne(next));
             }
         } finally {
-            connections.dropAllBut(Optional.ofNullable(master));
+            transport.closeAllBut(master);
         }
         if (runs.get(runs.size() - 1).outcome() != Outcome.ACKNOWLEDGED) {
             master = null;
         }
-        return new Batch(runs, moved, ask);
+        int ask = (int) redirects.stream().filter(Redirect::ask).count();
+        return new Batch(runs, redirects.size() - ask, ask);
     }
 
     private static void append(List<WriteRun> runs, WriteRun write) {
@@ -116,9 +131,9 @@ final class Writer {
     private WriteRun writeOne(WriteTarget to) {
         try {
             if (master == null || !view.canReach(master)) {
-                master = discovery.find(to);
+                master = findMaster(to);
             }
-            return followRedirects(to, master);
+            return send(to, client.route(SlotMap.NO_SLOT, master));
         } catch (IOException notSent) {
             master = null;
             abandoned = Objects.requireNonNullElse(notSent.getMessage(), "the connection failed");
@@ -126,44 +141,51 @@ final class Writer {
         }
     }
 
-    /** Throws only if no node can have executed the write. */
-    private WriteRun followRedirects(WriteTarget to, ClusterNode first) throws IOException {
-        ClusterNode node = first;
-        ClusterNode entry = first;
-        for (int redirects = 0; ; redirects++) {
-            NodeConnection connection = connections.to(node);
-            Reply reply;
-            try {
-                reply = connection.call("SET", prefix(to) + number, view.name());
-            } catch (IOException e) {
-                connections.drop(node);
-                master = null;
-                String reason = node.name() + ": " + e.getMessage();
-                abandoned = e instanceof SocketTimeoutException ? reason : null;
-                return result(to, Outcome.UNKNOWN, entry, reason);
-            }
-            String text = RedisCli.printable(reply.text());
-            if (!reply.isError()) {
-                return result(to, Outcome.ACKNOWLEDGED, entry, text);
-            }
-            if (!(text.startsWith("MOVED ") || text.startsWith("ASK ")) || redirects == MAX_REDIRECTS) {
-                if (text.startsWith("READONLY")) {
-                    master = null;
-                }
-                return result(to, Outcome.REFUSED, entry, text);
-            }
-            node = connections
-                    .nodeAt(text.substring(text.lastIndexOf(':') + 1))
-                    .orElseThrow(() -> new IOException(text + " points outside the deployment"));
-            if (text.startsWith("MOVED ")) {
-                moved++;
-                master = node;
-                entry = node;
-            } else {
-                ask++;
-                connections.call(node, "ASKING");
-            }
+    /** Finds the master as client libraries do: by asking the servers that the view can reach. */
+    private ServerNode findMaster(WriteTarget to) throws IOException {
+        if (topology.hasSlots()) {
+            return client.discover(
+                    new MasterQuery.OfSlot(EmbeddedCluster.slotOf(to.tag())),
+                    reachable(Stream.concat(to.seeds().stream(), view.deployment().nodes().stream()), MAX_ASKED));
         }
+        List<? extends ServerNode> sentinels = reachable(topology.sentinels().stream(), MAX_ASKED);
+        // Without a reachable sentinel, the writer acts like a client that connected before the partition.
+        return sentinels.isEmpty()
+                ? client.discover(
+                        new MasterQuery.ByRole(),
+                        reachable(to.seeds().stream(), to.seeds().size()))
+                : client.discover(new MasterQuery.Named(to.masterName()), sentinels);
+    }
+
+    private List<? extends ServerNode> reachable(Stream<? extends ServerNode> servers, int limit) {
+        return servers.distinct().filter(view::canReach).limit(limit).toList();
+    }
+
+    /** Throws only if no node can have executed the write. */
+    private WriteRun send(WriteTarget to, Route<ServerNode> route) throws NotSentException {
+        Reply reply;
+        try {
+            reply = client.execute(
+                    route,
+                    Stream.of("SET", prefix(to) + number, view.name())
+                            .map(arg -> arg.getBytes(StandardCharsets.UTF_8))
+                            .toArray(byte[][]::new));
+        } catch (NotSentException e) {
+            throw e;
+        } catch (IOException e) {
+            master = null;
+            String reason = String.valueOf(e.getMessage());
+            abandoned = e.getCause() instanceof SocketTimeoutException ? reason : null;
+            return result(to, Outcome.UNKNOWN, (ClusterNode) route.owner(), reason);
+        } finally {
+            redirects.addAll(route.redirects());
+        }
+        String text = RedisCli.printable(reply.text());
+        if (route.step() == Route.Step.UNKNOWN_TARGET) {
+            throw new NotSentException(text + " points outside the deployment", null);
+        }
+        master = reply.isError("READONLY") ? null : route.owner();
+        return result(to, reply.isError() ? Outcome.REFUSED : Outcome.ACKNOWLEDGED, (ClusterNode) route.owner(), text);
     }
 
     private String prefix(WriteTarget to) {
@@ -190,7 +212,7 @@ final class Writer {
     void close() {
         closed = true;
         synchronized (this) {
-            connections.dropAllBut(Optional.empty());
+            transport.close();
         }
     }
 }

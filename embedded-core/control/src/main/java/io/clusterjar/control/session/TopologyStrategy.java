@@ -59,6 +59,11 @@ public sealed interface TopologyStrategy {
         return "";
     }
 
+    /** Returns the password of the sentinels, or an empty string. */
+    default String sentinelPassword() {
+        return "";
+    }
+
     /** Returns the names under which sentinels monitor the masters. */
     default List<String> masterNames() {
         return List.of();
@@ -112,6 +117,11 @@ public sealed interface TopologyStrategy {
         @Override
         public String sentinelUsername() {
             return deployment.sentinelUsername();
+        }
+
+        @Override
+        public String sentinelPassword() {
+            return deployment.sentinelPassword();
         }
 
         @Override

@@ -11,6 +11,7 @@ import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.client.SlotMap;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.RequestClassifier;
@@ -83,10 +84,7 @@ public final class ClientSession {
     /** @param first the node to try first, or null for the owner of the key */
     public CompletableFuture<@Nullable Object> send(@Nullable Address first, String... args) {
         byte[][] bytes = RequestArgs.utf8(args);
-        PendingCommand command = new PendingCommand(this, bytes);
-        if (first != null) {
-            command.setTarget(first);
-        }
+        PendingCommand command = new PendingCommand(this, topology.route(slotOf(bytes), first), bytes);
         command.addListener((value, failure) -> {
             if (failure == null && mayWrite(bytes)) {
                 written.add(command.target());
@@ -99,17 +97,17 @@ public final class ClientSession {
 
     /** Sends {@code WAIT} to the owner of a key. */
     public CompletableFuture<@Nullable Object> sendWait(String key, int replicas, Duration limit) {
-        Address master = topology.ownerOf(Slots.slotOf(Bytes.utf8(key)));
+        Address master = topology.presumedOwner(Slots.slotOf(Bytes.utf8(key)));
         if (!written.contains(master)) {
             throw unknownOutcome.apply(name() + ": WAIT covers only writes on the current connection, and "
                     + "there are none to " + topology.nameOf(master) + "; write again first");
         }
         PendingCommand wait = new PendingCommand(
                 this,
+                topology.route(SlotMap.NO_SLOT, master),
                 Bytes.utf8("WAIT"),
                 Bytes.utf8(Integer.toString(replicas)),
                 Bytes.utf8(Long.toString(limit.toMillis())));
-        wait.setTarget(master);
         wait.start(timeout.plus(limit));
         return wait.future();
     }
@@ -125,7 +123,7 @@ public final class ClientSession {
     }
 
     /** Returns the slot of the request's first key, or -1 if it has no key. */
-    int slotOf(byte[]... args) {
+    private int slotOf(byte[]... args) {
         RequestClassifier table = args.length == 0 ? null : classify(args);
         return table == null ? -1 : table.slotOf(args);
     }

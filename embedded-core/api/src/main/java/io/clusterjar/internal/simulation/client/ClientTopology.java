@@ -6,19 +6,19 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SlotRange;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.client.NodeDirectory;
+import io.clusterjar.internal.client.Route;
+import io.clusterjar.internal.client.SlotMap;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A client's list of nodes and its cached slot map. */
-final class ClientTopology {
+final class ClientTopology implements NodeDirectory<Address> {
     private final RedisDeployment deployment;
     private final List<Address> nodes = new ArrayList<>();
-    private final @Nullable Address[] owners = new @Nullable Address[Slots.COUNT];
+    private final SlotMap<Address> slots = new SlotMap<>();
 
     ClientTopology(RedisDeployment deployment) {
         this.deployment = deployment;
@@ -40,7 +40,7 @@ final class ClientTopology {
     private void loadSlotMap() {
         for (ClusterNode master : deployment.masters()) {
             for (SlotRange range : master.slots()) {
-                Arrays.fill(owners, range.first(), range.last() + 1, addressOf(master));
+                slots.assign(range.first(), range.last(), addressOf(master));
             }
         }
     }
@@ -60,14 +60,16 @@ final class ClientTopology {
     }
 
     /** Returns the cached owner of a slot, or the first node if the owner is unknown. */
-    Address ownerOf(int slot) {
+    Address presumedOwner(int slot) {
         refreshMaster();
-        Address owner = slot < 0 ? null : owners[slot];
+        Address owner = slots.owner(slot);
         return owner == null ? nodes.get(0) : owner;
     }
 
-    void setOwner(int slot, Address owner) {
-        owners[slot] = owner;
+    /** Starts the route of a command at {@code first}, or else at the owner of its slot. */
+    Route<Address> route(int slot, @Nullable Address first) {
+        Address owner = presumedOwner(slot);
+        return new Route<>(PendingCommand.POLICY, this, slots, slot, first != null ? first : owner);
     }
 
     /** Returns the node's name and address, or only the address if no node has it. */
@@ -79,17 +81,14 @@ final class ClientTopology {
                 .orElseGet(address::toString);
     }
 
-    /** Returns the next node after {@code address} that is not excluded, or null if there is none. */
-    @Nullable
-    Address nextAfter(Address address, Set<Address> excluded) {
+    @Override
+    public Address nodeAt(String host, int port, Address from) {
+        return new Address(host, port);
+    }
+
+    @Override
+    public List<Address> seeds() {
         refreshMaster();
-        int start = nodes.indexOf(address) + 1;
-        for (int i = 0; i < nodes.size(); i++) {
-            Address candidate = nodes.get((start + i) % nodes.size());
-            if (!excluded.contains(candidate)) {
-                return candidate;
-            }
-        }
-        return null;
+        return nodes;
     }
 }

@@ -9,12 +9,12 @@ import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.Route;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  * only when it was certainly not executed.
  */
 final class PendingCommand implements RespLink.Request {
-    private static final int MAX_REDIRECTS = 16;
-    /** Delay before retrying unreachable nodes, and after TRYAGAIN. */
-    private static final long RETRY_DELAY_MS = 100;
+    /** The timeout of the command limits its retries. */
+    static final Route.Policy POLICY = new Route.Policy(16, Integer.MAX_VALUE, true);
 
     private static final byte[] ASKING = {'A', 'S', 'K', 'I', 'N', 'G'};
 
@@ -39,20 +38,17 @@ final class PendingCommand implements RespLink.Request {
     private final byte[][] args;
     private final List<CompletionListener> listeners = new ArrayList<>();
     private final CompletableFuture<@Nullable Object> future = new CompletableFuture<>();
-    private final Set<Address> unreachable = new LinkedHashSet<>();
-    private Address target;
+    private final Route<Address> route;
     private @Nullable RespLink link;
     private Timers.@Nullable Timer deadline;
     private long timeoutMs;
-    private boolean asking;
     private boolean sent;
-    private int redirects;
     private String lastError = "";
 
-    PendingCommand(ClientSession client, byte[]... args) {
+    PendingCommand(ClientSession client, Route<Address> route, byte[]... args) {
         this.client = client;
         this.args = args;
-        this.target = client.topology().ownerOf(client.slotOf(args));
+        this.route = route;
     }
 
     CompletableFuture<@Nullable Object> future() {
@@ -61,16 +57,11 @@ final class PendingCommand implements RespLink.Request {
 
     /** Returns the node that replied or was tried last. */
     Address target() {
-        return target;
+        return route.node();
     }
 
     void addListener(CompletionListener listener) {
         listeners.add(listener);
-    }
-
-    /** Sets the node to try first. */
-    void setTarget(Address node) {
-        target = node;
     }
 
     void start(Duration timeout) {
@@ -80,29 +71,23 @@ final class PendingCommand implements RespLink.Request {
     }
 
     private void send() {
-        if (future.isDone()) {
-            return;
+        if (!future.isDone()) {
+            link = client.linkTo(target());
+            link.submit(this);
         }
-        if (unreachable.contains(target)) {
-            Address other = client.topology().nextAfter(target, unreachable);
-            if (other == null) {
-                unreachable.clear();
-                retryLater();
-                return;
-            }
-            asking = false;
-            target = other;
-        }
-        RespLink connection = client.linkTo(target);
-        link = connection;
-        connection.submit(this);
     }
 
-    /** Retries after a delay. */
-    private void retryLater() {
-        link = null;
+    /** Sends the command again, now or after a delay. Returns false if its route has ended. */
+    private boolean resend(Route.Step step) {
         sent = false;
-        client.after(RETRY_DELAY_MS, this::send);
+        switch (step) {
+            case SEND -> send();
+            case RETRY_LATER -> client.after(Route.RETRY_DELAY_MS, this::send);
+            default -> {
+                return false;
+            }
+        }
+        return true;
     }
 
     // ---- connection callbacks
@@ -113,7 +98,7 @@ final class PendingCommand implements RespLink.Request {
             return; // timed out while connecting, and already reported as not executed
         }
         sent = true;
-        if (asking) {
+        if (route.isAsking()) {
             out.array(1);
             out.bulk(ASKING);
         }
@@ -128,7 +113,7 @@ final class PendingCommand implements RespLink.Request {
         if (future.isDone()) {
             return 0;
         }
-        return asking ? 2 : 1;
+        return route.isAsking() ? 2 : 1;
     }
 
     @Override
@@ -136,56 +121,22 @@ final class PendingCommand implements RespLink.Request {
         if (remaining > 0 || future.isDone()) {
             return;
         }
-        if (reply instanceof RespValue.ErrorReply error) {
-            onError(error);
+        if (!(reply instanceof RespValue.ErrorReply error)) {
+            finish(JavaReplyDecoder.of(reply, RedisErrorException::new), null);
             return;
         }
-        finish(JavaReplyDecoder.of(reply, RedisErrorException::new), null);
-    }
-
-    private void onError(RespValue.ErrorReply error) {
-        switch (error.code()) {
-            case "MOVED", "ASK" -> redirect(error);
-            case "TRYAGAIN" -> {
-                lastError = error.text();
-                retryLater();
-            }
-            default -> failWith(error);
-        }
-    }
-
-    private void redirect(RespValue.ErrorReply error) {
         lastError = error.text();
-        if (++redirects > MAX_REDIRECTS && unreachable.isEmpty()) {
-            failWith(error);
-            return;
+        if (!resend(route.onReply(new Reply(error)))) {
+            finish(null, new RedisErrorException(error.text()));
         }
-        String[] parts = error.text().split(" ");
-        asking = error.code().equals("ASK");
-        String last = parts[parts.length - 1];
-        int colon = last.lastIndexOf(':');
-        target = new Address(last.substring(0, colon), Integer.parseInt(last.substring(colon + 1)));
-        sent = false;
-        if (!asking) {
-            client.topology().setOwner(Integer.parseInt(parts[1]), target);
-        }
-        if (unreachable.contains(target)) {
-            unreachable.clear();
-            retryLater();
-        } else {
-            send();
-        }
-    }
-
-    private void failWith(RespValue.ErrorReply error) {
-        finish(null, new RedisErrorException(error.text()));
     }
 
     @Override
     public void onNotSent(CloseCause cause) {
-        lastError = "the connection to " + client.topology().nameOf(target) + " " + describe(cause);
-        unreachable.add(target);
-        send();
+        if (!future.isDone()) {
+            lastError = "the connection to " + client.topology().nameOf(target()) + " " + describe(cause);
+            resend(route.onUnreachable());
+        }
     }
 
     @Override
@@ -194,7 +145,7 @@ final class PendingCommand implements RespLink.Request {
             finish(
                     null,
                     client.unknownOutcome.apply(this + " was sent to "
-                            + client.topology().nameOf(target) + ", and then the connection " + describe(cause)));
+                            + client.topology().nameOf(target()) + ", and then the connection " + describe(cause)));
         }
     }
 
@@ -216,7 +167,7 @@ final class PendingCommand implements RespLink.Request {
             finish(
                     null,
                     client.unknownOutcome.apply(this + " was sent to "
-                            + client.topology().nameOf(target) + ", but no reply arrived" + within));
+                            + client.topology().nameOf(target()) + ", but no reply arrived" + within));
             link.abort(CloseCause.TIMED_OUT); // a late reply must not be matched to a later command
         } else {
             finish(
