@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the recipes of guides/managed-services.md for new addresses and for loading nodes. */
+/** Shows how Lettuce handles a node at a new address and a loading replica; see guides/managed-services.md. */
 @Tag("once")
 @RedisCluster(replicas = 1)
 @SuppressWarnings("try") // the faults are only closed

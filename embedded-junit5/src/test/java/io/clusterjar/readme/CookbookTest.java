@@ -9,8 +9,6 @@ import io.clusterjar.junit5.Master;
 import io.clusterjar.junit5.RedisCluster;
 import io.clusterjar.junit5.Replica;
 import io.clusterjar.junit5.SimulatedCluster;
-import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.FaultStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/** Runs the recipes of docs/guides/recipes.md over TCP and in virtual time, and compares them with the page. */
+/** Runs the recipes over TCP and in virtual time, and checks that docs/guides/recipes.md shows only these. */
 @Tag("once")
 class CookbookTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
@@ -39,30 +37,11 @@ class CookbookTest {
         List<String> shown = BLOCK.matcher(page())
                 .results()
                 .map(block -> block.group(1))
-                // ManualTest checks that whole tests and test methods appear in a test source.
-                .filter(block -> !block.startsWith("import") && !block.startsWith("@Test"))
+                // ManualTest checks that test methods appear in a test source.
+                .filter(block -> !block.startsWith("@Test"))
                 .toList();
 
-        assertThat(shown).containsExactlyElementsOf(recipes).hasSizeGreaterThan(10);
-    }
-
-    @Test
-    void shouldShowAWholeTestThatRuns() throws IOException {
-        String test = read("StockTest");
-        assertThat(page()).contains("```java\n" + test.substring(test.indexOf("import static")) + "```\n");
-    }
-
-    @Test
-    void shouldShowAPlanThatCanBeRead() throws IOException {
-        List<String> steps = page().lines()
-                .filter(line -> line.startsWith("@"))
-                .filter(line -> line.contains("+"))
-                .toList();
-
-        assertThat(FaultPlan.parse(String.join("\n", steps)).steps())
-                .extracting(FaultStep::toString)
-                .containsExactlyElementsOf(steps)
-                .hasSizeGreaterThan(3);
+        assertThat(shown).isSubsetOf(recipes).hasSizeGreaterThan(5);
     }
 
     private static String page() throws IOException {

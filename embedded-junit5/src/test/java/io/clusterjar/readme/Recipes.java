@@ -34,7 +34,7 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The snippets of docs/guides/recipes.md. {@link CookbookTest} runs them. */
+/** Reproductions of incidents, some of which docs/guides/recipes.md shows. {@link CookbookTest} runs them. */
 final class Recipes {
     private Recipes() {}
 

@@ -7,7 +7,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Runs the Spring Boot snippet of guides/tls-and-acl.md. */
+/** Checks that {@code tls = true} is all that an application needs. */
 @SpringBootTest
 @EmbeddedRedisCluster(tls = true)
 class TlsApplicationTest {

@@ -3,33 +3,31 @@ package io.clusterjar.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.api.support.ReferenceCommands;
 import io.clusterjar.api.support.ReferenceCommands.Row;
+import io.clusterjar.engine.command.CommandCatalogue;
+import io.clusterjar.engine.command.CommandSpec;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.testing.GeneratedPage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Generates {@code docs/reference/commands.md} and checks that a node has every command of Redis 7.2. */
+/** Generates {@code docs/reference/commands.md} and checks that each version serves its catalogue. */
 class CommandsPageTest {
     private static final int MAX_COLUMNS = 120;
     private static final String INTRODUCTION = """
             # Commands
 
-            A node implements all %d commands and subcommands of Redis 7.2. It has no modules. Other server versions
-            [add commands](commands-by-version.md). For sentinels, see [Sentinel](../guides/sentinel.md).
-
-            A linked command has a documented [difference from Redis](differences-from-redis.md). The test suite compares
-            replies with a real `redis-server`, using both fixed and randomly generated requests.
-
-            This page is generated from the command table.
+            A node implements all %d commands and subcommands of Redis 7.2, and those that its
+            [server version](../guides/server-versions.md) [adds](#later-versions). It has no modules. A linked command has a
+            documented difference from Redis. This page is generated from the command catalogues.
             """;
 
     /** The heading in {@code differences-from-redis.md} that covers each command. */
@@ -52,13 +50,8 @@ class CommandsPageTest {
 
     @Test
     void shouldListEveryCommand() throws IOException {
-        Set<String> implemented = new HashSet<>();
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            ((Collection<?>) redis.node(0).execute("COMMAND", "LIST"))
-                    .forEach(name -> implemented.add(name.toString()));
-        }
         List<String> names = ReferenceCommands.all().stream().map(Row::name).toList();
-        assertThat(implemented).containsAll(names);
+        assertThat(servedCommands(ServerProfile.REDIS_7_2)).containsAll(names);
         assertThat(DIFFERENCES.keySet()).isSubsetOf(names);
 
         Map<String, List<String>> groups = new TreeMap<>();
@@ -69,8 +62,48 @@ class CommandsPageTest {
             }
         }
         StringBuilder page = new StringBuilder(INTRODUCTION.formatted(names.size()));
-        groups.forEach((group, commands) -> page.append("\n## " + group + "\n\n" + wrap(commands)));
+        page.append("\n");
+        groups.forEach((group, commands) -> page.append(item(group, commands)));
+        page.append("\n## Later versions\n\n");
+        addedCommands().forEach((versions, commands) -> page.append(item(versions, commands)));
         GeneratedPage.check("reference/commands.md", page.toString());
+    }
+
+    /** Returns the commands that Redis 7.2 lacks, grouped by the versions that have them. */
+    private static Map<String, List<String>> addedCommands() {
+        List<String> base = catalogue(ServerProfile.REDIS_7_2);
+        Map<String, List<String>> versionsByCommand = new TreeMap<>();
+        for (ServerProfile profile : ServerProfile.values()) {
+            List<String> served = servedCommands(profile);
+            assertThat(served).containsAll(base).containsExactlyInAnyOrderElementsOf(catalogue(profile));
+            for (String name : served) {
+                if (!base.contains(name)) {
+                    versionsByCommand
+                            .computeIfAbsent(name.toUpperCase(Locale.ROOT).replace('|', ' '), none -> new ArrayList<>())
+                            .add(profile.id());
+                }
+            }
+        }
+        Map<String, List<String>> groups = new TreeMap<>();
+        versionsByCommand.forEach(
+                (name, versions) -> groups.computeIfAbsent(String.join(", ", versions), none -> new ArrayList<>())
+                        .add("`" + name + "`"));
+        return groups;
+    }
+
+    private static List<String> catalogue(ServerProfile profile) {
+        return CommandCatalogue.of(profile).dataNodeSpecs().stream()
+                .map(CommandSpec::name)
+                .toList();
+    }
+
+    private static List<String> servedCommands(ServerProfile profile) {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .version(ServerVersion.valueOf(profile.name()))
+                .start()) {
+            return ((Collection<?>) redis.node(0).execute("COMMAND", "LIST"))
+                    .stream().map(Object::toString).toList();
+        }
     }
 
     private static String title(String group) {
@@ -88,16 +121,17 @@ class CommandsPageTest {
         return heading == null ? code : "[" + code + "](differences-from-redis.md#" + heading + ")";
     }
 
-    private static String wrap(List<String> items) {
+    /** Returns a list item of Markdown, wrapped at {@link #MAX_COLUMNS}. */
+    private static String item(String title, List<String> items) {
         List<String> lines = new ArrayList<>();
-        String line = items.get(0);
+        String line = "- **" + title + ":** " + items.get(0);
         for (String item : items.subList(1, items.size())) {
             String longer = line + ", " + item;
             if (longer.length() < MAX_COLUMNS) {
                 line = longer;
             } else {
                 lines.add(line);
-                line = item;
+                line = "  " + item;
             }
         }
         lines.add(line);

@@ -7,7 +7,7 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.EmbeddedRedis;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippet of {@code docs/concepts/durability.md}. */
+/** Runs the snippet of {@code docs/concepts/storage.md}. */
 class DurabilityPageTest {
     @Test
     void shouldKeepAcknowledgedWriteAfterPowerLoss() {

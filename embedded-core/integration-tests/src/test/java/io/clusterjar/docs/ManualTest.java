@@ -14,6 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -79,6 +80,21 @@ class ManualTest {
         });
 
         assertThat(broken).as("broken links in %s", name).isEmpty();
+    }
+
+    @Test
+    void shouldListEveryPageInTheIndex() {
+        Path docs = ROOT.resolve("docs");
+        Path index = docs.resolve("README.md");
+        List<Path> linked = LINK.matcher(prose(index))
+                .results()
+                .map(link -> docs.resolve(link.group(1)).normalize())
+                .toList();
+
+        assertThat(files(docs, Integer.MAX_VALUE, ".md").filter(page -> !page.equals(index)))
+                .as("pages that docs/README.md must link to")
+                .isNotEmpty()
+                .isSubsetOf(linked);
     }
 
     @ParameterizedTest

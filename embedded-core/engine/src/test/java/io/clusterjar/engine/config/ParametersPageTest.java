@@ -16,24 +16,12 @@ class ParametersPageTest {
     private static final String INTRODUCTION = """
             # Configuration parameters
 
-            A node knows every parameter of its [server version](../guides/server-versions.md), with the same ranges and
-            error replies. Set a parameter with
-            `config(name, value)` on a [builder](builder-options.md), with the `config` attribute of an
-            [annotation](annotations.md), or with `CONFIG SET`. Aliases such as `slave-read-only` also work.
+            A node knows every parameter of its [server version](../guides/server-versions.md), with the same ranges, aliases and
+            error replies. Set one with `config(name, value)` on a builder, with the `config` attribute of an annotation, or with
+            `CONFIG SET`. A supported parameter without a list of versions exists in all of them.
 
-            An embedded node treats each parameter in one of three ways:
-
-            - [Supported](#supported): the parameter has the same effect as in Redis.
-            - [Ignored](#ignored): the value is validated and `CONFIG GET` returns it, but it has no effect.
-            - [Rejected](#rejected): any value other than the default is an error.
-
-            The tables show the defaults of Redis. Embedded nodes [change a few](differences-from-redis.md#defaults), and
-            the builder sets the ports and `cluster-enabled`. The [standalone server](../guides/standalone-server.md) also
-            supports process-level parameters such as `dir`, `logfile`, `daemonize` and `unixsocket`.
-
-            A parameter without a list of versions exists in all of them.
-            [Differences from Redis 7.2](#differences-from-redis-72) lists changed defaults and new aliases.
-
+            The table shows the defaults of Redis; embedded nodes [change a few](differences-from-redis.md#defaults). The
+            [standalone server](../guides/standalone-server.md) also supports process-level parameters such as `dir` and `logfile`.
             This page is generated from the parameter table.
 
             ## Supported
@@ -43,31 +31,46 @@ class ParametersPageTest {
             """;
     private static final List<ParameterSet> PARAMETERS =
             Arrays.stream(ServerProfile.values()).map(ParameterSet::new).toList();
-    private static final String REASON_HEADER = "| Name | Default | Reason |\n|---|---|---|\n";
 
     @Test
     void shouldListEveryParameter() throws IOException {
         StringBuilder supported = new StringBuilder(INTRODUCTION);
-        StringBuilder ignored = new StringBuilder("\n## Ignored\n\n" + REASON_HEADER);
-        StringBuilder rejected = new StringBuilder("\n## Rejected\n\n" + REASON_HEADER);
+        Map<String, List<String>> ignored = new LinkedHashMap<>();
+        Map<String, List<String>> rejected = new LinkedHashMap<>();
         List<ConfigKey> keys = Arrays.stream(ConfigKey.values())
                 .sorted(Comparator.comparing(ConfigKey::configName))
                 .toList();
         for (ConfigKey key : keys) {
-            String name = "`" + key.configName() + "`" + versions(key);
+            String name = "`" + key.configName() + "`";
             String preset = key.defaultValue().isEmpty() ? "empty" : "`" + key.defaultValue() + "`";
             String rejectionReason = UnsupportedParameters.rejectionReason(key);
             String ignoreReason = UnsupportedParameters.ignoreReason(key);
             if (rejectionReason != null) {
-                rejected.append(row(name, preset, reason(key, rejectionReason)));
+                rejected.computeIfAbsent(reason(key, rejectionReason), absent -> new ArrayList<>())
+                        .add(name);
             } else if (ignoreReason != null) {
-                ignored.append(row(name, preset, reason(key, ignoreReason)));
+                ignored.computeIfAbsent(reason(key, ignoreReason), absent -> new ArrayList<>())
+                        .add(name);
             } else {
-                supported.append(row(name, type(key.kind()), preset, key.immutable() ? "no" : "yes"));
+                supported.append(row(name + versions(key), type(key.kind()), preset, key.immutable() ? "no" : "yes"));
             }
         }
         GeneratedPage.check(
-                "reference/configuration-parameters.md", supported.toString() + ignored + rejected + changes(keys));
+                "reference/configuration-parameters.md",
+                supported
+                        + byReason(
+                                "Ignored",
+                                "The value is validated and `CONFIG GET` returns it, but it has no effect.",
+                                ignored)
+                        + byReason("Rejected", "Any value other than the default is an error.", rejected)
+                        + changes(keys));
+    }
+
+    private static String byReason(String heading, String introduction, Map<String, List<String>> names) {
+        StringBuilder section =
+                new StringBuilder("\n## " + heading + "\n\n" + introduction + "\n\n| Names | Reason |\n|---|---|\n");
+        names.forEach((reason, group) -> section.append(row(String.join(", ", group), reason)));
+        return section.toString();
     }
 
     private static String versions(ConfigKey key) {
