@@ -44,7 +44,8 @@ public final class AtomicReshard {
      * @throws IllegalArgumentException as for {@link Reshard#to(ClusterNode)}
      */
     public ReshardProgress to(ClusterNode target) {
-        return AtomicSlotMigration.moveAll(cluster, selection.selectSlots(target), target, progress);
+        return AtomicSlotMigration.moveAll(
+                cluster.internal(), selection.selectSlots(target), target.server(), progress);
     }
 
     /**
@@ -59,12 +60,12 @@ public final class AtomicReshard {
     public AtomicResharding to(ClusterNode target, AtomicReshardStep step) {
         Objects.requireNonNull(step, "step");
         List<Integer> slots = selection.selectSlots(target);
-        List<AtomicSlotMigration> migrations = AtomicSlotMigration.plan(cluster, slots, target);
+        List<AtomicSlotMigration> migrations = AtomicSlotMigration.plan(cluster.internal(), slots, target.server());
         if (migrations.size() != 1) {
             throw new IllegalArgumentException("sources=" + migrations.size()
                     + " must be 1 to hold an atomic migration; select slots of one master other than the target");
         }
-        AtomicResharding held = new AtomicResharding(cluster, migrations.get(0), slots, target, progress, step);
+        AtomicResharding held = new AtomicResharding(migrations.get(0), slots, target.server(), progress, step);
         held.start();
         return held;
     }

@@ -1,9 +1,9 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.Resettable;
-import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.FaultScope;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.reshard.AtomicSlotMigration;
+import io.clusterjar.internal.reshard.HeldMigration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -18,41 +18,29 @@ import java.util.function.Consumer;
  * @since 0.1.0
  */
 public final class AtomicResharding implements Fault {
-    private final EmbeddedCluster cluster;
+    private final Deployment cluster;
     private final AtomicSlotMigration migration;
-    private final List<Integer> slots;
-    private final ClusterNode target;
+    private final HeldMigration held;
     private final Consumer<ReshardProgress> progress;
     private volatile AtomicReshardStep step;
-    private volatile boolean active = true;
-    private final Resettable reset = new Resettable() {
-        @Override
-        public void beforeNodesReset() {
-            release();
-        }
-    };
 
     AtomicResharding(
-            EmbeddedCluster cluster,
             AtomicSlotMigration migration,
             List<Integer> slots,
-            ClusterNode target,
+            Server target,
             Consumer<ReshardProgress> progress,
             AtomicReshardStep step) {
-        this.cluster = cluster;
+        this.cluster = target.deployment();
         this.migration = migration;
-        this.slots = slots;
-        this.target = target;
+        this.held = new HeldMigration(slots, target, true, this, () -> {});
         this.progress = progress;
         this.step = step;
     }
 
     void start() {
         migration.start(step);
-        FaultScope scope = FaultScope.ofNodes(ActiveFault.Kind.MIGRATION, List.of(target.name()));
-        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, scope, () -> this);
-        cluster.internal().addResettable(reset);
-        cluster.timeline().note(description());
+        held.register();
+        cluster.note(description());
     }
 
     /** Returns the current step. */
@@ -67,16 +55,10 @@ public final class AtomicResharding implements Fault {
      * @throws IllegalStateException if the migration has ended or was aborted
      */
     public void advanceTo(AtomicReshardStep next) {
-        Objects.requireNonNull(next, "next");
-        if (!isActive()) {
-            throw new ClusterjarException("The migration has already ended: " + description());
-        }
-        if (next.compareTo(step) <= 0) {
-            throw new IllegalArgumentException("next=" + next + " must be later than the current step " + step);
-        }
+        held.checkAdvance(step, Objects.requireNonNull(next, "next"));
         migration.advanceTo(next);
         step = next;
-        cluster.timeline().note(description());
+        cluster.note(description());
     }
 
     /** Abandons the migration. The source keeps its slots and resumes writes. Does nothing after it has ended. */
@@ -84,7 +66,7 @@ public final class AtomicResharding implements Fault {
         if (isActive()) {
             migration.cancel();
         }
-        release();
+        held.release();
     }
 
     /**
@@ -94,35 +76,28 @@ public final class AtomicResharding implements Fault {
      */
     @Override
     public void close() {
-        if (isActive() && cluster.nodes().contains(target)) {
+        if (isActive() && cluster.nodes().contains(held.target())) {
+            List<Integer> slots = held.slots();
             if (migration.tryComplete()) {
                 progress.accept(new ReshardProgress(slots.size(), slots.size(), migration.keyCount()));
             } else {
-                var unused = AtomicSlotMigration.moveAll(cluster, slots, target, progress);
+                var unused = AtomicSlotMigration.moveAll(cluster, slots, held.target(), progress);
             }
-            release();
+            held.release();
         } else {
             cancel();
         }
     }
 
-    /** Unregisters a migration that has ended. */
-    void release() {
-        active = false;
-        cluster.internal().removeResettable(reset);
-        cluster.launcher().ifOpen(() -> cluster.faultRegistry().remove(this));
-    }
-
     @Override
     public boolean isActive() {
-        return active && !cluster.launcher().isClosed();
+        return held.isActive();
     }
 
     /** Returns a description of the slots, the target and the current step. */
     @Override
     public String description() {
-        return (slots.size() == 1 ? "slot " + slots.get(0) : slots.size() + " slots starting at " + slots.get(0))
-                + " migrating atomically to " + target.name() + ": held at " + step;
+        return held + ": held at " + step;
     }
 
     @Override

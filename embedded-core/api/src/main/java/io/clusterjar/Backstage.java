@@ -1,9 +1,10 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.TimelineReports;
+import io.clusterjar.internal.fault.DefaultRequestFault;
 import io.clusterjar.internal.reshard.SlotMigration;
 import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.SystemSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,14 +45,14 @@ public final class Backstage {
     /** Returns true if the node is down and no active crash fault stopped it. */
     public static boolean endedByItself(ServerNode node) {
         Objects.requireNonNull(node, "node");
-        return Internals.isDownWithoutFault(node);
+        return node.server().isDownWithoutFault();
     }
 
     /** Returns true if the request fault crashed the node and the node has not been restarted since. */
     public static boolean hasKilled(RequestFault fault, ClusterNode node) {
         Objects.requireNonNull(fault, "fault");
         Objects.requireNonNull(node, "node");
-        return Internals.hasKilled(fault, node);
+        return fault instanceof DefaultRequestFault injected && injected.rule().hasKilled(node.managedNode());
     }
 
     /**
@@ -59,27 +60,27 @@ public final class Backstage {
      */
     public static long faultsBegun(RedisDeployment deployment) {
         Objects.requireNonNull(deployment, "deployment");
-        return Internals.networkFaultCount(deployment);
+        return deployment.launcher().recorder().faultCount();
     }
 
     /** Returns true if a running cluster node knows the node with the given ID. */
     public static boolean knows(ClusterNode node, String id) {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(node, "node");
-        return Internals.knows(node, id);
+        return node.server().knows(id);
     }
 
     /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
     public static boolean mayLeave(ClusterNode master, int slot) {
         Objects.requireNonNull(master, "master");
-        return new SlotMigration(slot).canStartAt(master);
+        return new SlotMigration(slot).canStartAt(master.server());
     }
 
     /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
     public static byte[][] migration(ClusterNode target, List<byte[]> keys) {
         Objects.requireNonNull(keys, "keys");
         Objects.requireNonNull(target, "target");
-        return SlotMigration.migrateCommand(target, keys);
+        return SlotMigration.migrateCommand(target.server(), keys);
     }
 
     /** Returns the value that a configuration parameter has whenever the node starts. */
@@ -95,7 +96,7 @@ public final class Backstage {
      */
     public static Optional<String> setting(String property) {
         Objects.requireNonNull(property, "property");
-        return Internals.setting(property);
+        return Optional.ofNullable(SystemSettings.find(property));
     }
 
     /** Returns true if the default engine is {@link NodeEngine#EXTERNAL}. */
@@ -127,6 +128,6 @@ public final class Backstage {
     /** Returns the running master of a slot, or empty if there is none. */
     public static Optional<ClusterNode> findMasterOfSlot(RedisDeployment deployment, int slot) {
         Objects.requireNonNull(deployment, "deployment");
-        return Internals.findMasterOfSlot(deployment, slot);
+        return deployment.internal().findMasterOfSlot(slot).map(deployment::nodeHandle);
     }
 }

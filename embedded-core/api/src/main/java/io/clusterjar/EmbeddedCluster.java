@@ -2,21 +2,17 @@ package io.clusterjar;
 
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
-import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.deployment.ClusterTopology;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
-import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.launch.LinkVerifier;
 import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.reshard.ClusterOperator;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -122,14 +118,14 @@ public final class EmbeddedCluster extends RedisDeployment {
         if (slots < 1 || slots > Slots.COUNT) {
             throw new IllegalArgumentException("slots=" + slots + " is not within 1 to " + Slots.COUNT);
         }
-        EngineLimits.requireEmbedded(this, "reshard(..)");
+        internal().requireEmbedded("reshard(..)");
         return Reshard.of(this, slots);
     }
 
     /** Prepares the migration of the key's slot. */
     public Reshard reshard(String key) {
         Objects.requireNonNull(key, "key");
-        EngineLimits.requireEmbedded(this, "reshard(..)");
+        internal().requireEmbedded("reshard(..)");
         return Reshard.of(this, List.of(slotOf(key)));
     }
 
@@ -144,7 +140,7 @@ public final class EmbeddedCluster extends RedisDeployment {
         }
         List<Integer> all = new ArrayList<>(slots.count());
         slots.forEach(all::add);
-        EngineLimits.requireEmbedded(this, "reshard(..)");
+        internal().requireEmbedded("reshard(..)");
         return Reshard.of(this, all);
     }
 
@@ -156,8 +152,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @throws IllegalStateException in the same cases as {@link Reshard#to(ClusterNode)}
      */
     public ReshardProgress rebalance() {
-        EngineLimits.requireEmbedded(this, "rebalance()");
-        return operator().rebalance();
+        return operator("rebalance()").rebalance();
     }
 
     /**
@@ -169,8 +164,10 @@ public final class EmbeddedCluster extends RedisDeployment {
     public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
         Objects.requireNonNull(weights, "weights");
         Objects.requireNonNull(listener, "listener");
-        EngineLimits.requireEmbedded(this, "rebalance()");
-        return operator().rebalance(weights, listener);
+        Map<Server, Double> byServer = new LinkedHashMap<>();
+        weights.forEach((node, weight) ->
+                byServer.put(Objects.requireNonNull(node, "weights").server(), weight));
+        return operator("rebalance()").rebalance(byServer, listener);
     }
 
     /**
@@ -183,8 +180,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @throws IllegalStateException if no node is running
      */
     public ClusterNode addMaster() {
-        EngineLimits.requireEmbedded(this, "addMaster()");
-        return operator().add(null);
+        return nodeHandle(operator("addMaster()").add(null));
     }
 
     /**
@@ -195,9 +191,8 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @throws IllegalStateException if {@code master} is not running, or if the clock is frozen
      */
     public ClusterNode addReplica(ClusterNode master) {
-        ClusterNode.requireIn(this, "master", master);
-        EngineLimits.requireEmbedded(this, "addReplica(..)");
-        return operator().add(master);
+        Server server = ClusterNode.requireIn(this, "master", master);
+        return nodeHandle(operator("addReplica(..)").add(server));
     }
 
     /**
@@ -209,9 +204,8 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @throws IllegalStateException if the node is down and still owns or imports slots; wait for the failover first
      */
     public void removeNode(ClusterNode node) {
-        ClusterNode.requireIn(this, "node", node);
-        EngineLimits.requireEmbedded(this, "removeNode(..)");
-        operator().remove(node);
+        Server server = ClusterNode.requireIn(this, "node", node);
+        operator("removeNode(..)").remove(server);
     }
 
     /**
@@ -233,61 +227,12 @@ public final class EmbeddedCluster extends RedisDeployment {
         Objects.requireNonNull(version, "version");
         Objects.requireNonNull(step, "step");
         checkOpen();
-        EngineLimits.requireEmbedded(this, "rollingUpgrade(..)");
+        internal().requireEmbedded("rollingUpgrade(..)");
         return RollingUpgrade.start(this, version, step);
     }
 
-    /** Returns the paused migrations to {@code target}. */
-    List<Resharding> pausedMigrationsTo(ClusterNode target) {
-        return query(() -> faultRegistry().active(Category.MIGRATION).stream()
-                .filter(Resharding.class::isInstance)
-                .map(Resharding.class::cast)
-                .filter(resharding -> resharding.target() == target)
-                .toList());
-    }
-
-    private ClusterOperator operator() {
-        return new ClusterOperator(this, new Membership());
-    }
-
-    private final class Membership implements ClusterOperator.Membership {
-        @Override
-        public ClusterNode start(@Nullable ClusterNode master) {
-            Server added;
-            try {
-                added = internal()
-                        .serverRegistry()
-                        .serverOf(launcher().add(master == null ? null : master.managedNode()));
-            } catch (UncheckedIOException | LinkVerifier.RejectedLinkException e) {
-                throw new StartFailedException("The new node cannot start: " + e.getMessage(), e);
-            }
-            internal().serverRegistry().refresh();
-            return nodeHandle(added);
-        }
-
-        @Override
-        public void discard(ClusterNode node) {
-            launcher().remove(node.managedNode());
-            internal().nodeController().clearProcessFaults(node.server());
-            internal().serverRegistry().refresh();
-        }
-
-        @Override
-        public void awaitTopology(String description, BooleanSupplier condition) {
-            internal().await().until(description, condition);
-            internal().topology().propagateTopology();
-        }
-
-        @Override
-        public SlotSet heldSlots(ClusterNode target) {
-            SlotSet slots = new SlotSet();
-            pausedMigrationsTo(target).forEach(resharding -> resharding.slots().forEach(slots::set));
-            return slots;
-        }
-
-        @Override
-        public void cancelHeldMigrations(ClusterNode target) {
-            pausedMigrationsTo(target).forEach(Resharding::cancel);
-        }
+    private ClusterOperator operator(String operation) {
+        internal().requireEmbedded(operation);
+        return new ClusterOperator(internal());
     }
 }

@@ -4,6 +4,7 @@ import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.managed.ManagedOptions;
+import io.clusterjar.internal.reshard.ClusterOperator;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     private static final Duration MAX_TIMEOUT = Duration.ofMillis(Long.MAX_VALUE);
 
     /** The maximum number of nodes in a cluster. */
-    public static final int MAX_NODES = 1000;
+    public static final int MAX_NODES = ClusterOperator.MAX_NODES;
 
     private int masters = 3;
     private int replicasPerMaster;

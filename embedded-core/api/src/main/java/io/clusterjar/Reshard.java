@@ -94,11 +94,9 @@ public final class Reshard {
      * @throws IllegalArgumentException if {@code target} is a replica, or the sources do not own the requested slots
      */
     public ReshardProgress to(ClusterNode target) {
-        List<SlotMover.Move> moves = selectSlots(target).stream()
-                .map(slot -> new SlotMover.Move(slot, target))
-                .toList();
-        try (SlotMover mover = new SlotMover(cluster)) {
-            return mover.move(moves, progress);
+        List<Integer> selected = selectSlots(target);
+        try (SlotMover mover = new SlotMover(cluster.internal())) {
+            return mover.moveTo(target.server(), selected, progress);
         }
     }
 

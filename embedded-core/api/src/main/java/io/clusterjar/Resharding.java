@@ -1,8 +1,7 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.deployment.Resettable;
-import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.FaultScope;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.reshard.HeldMigration;
 import io.clusterjar.internal.reshard.SlotMover;
 import java.util.List;
 import java.util.Objects;
@@ -22,35 +21,31 @@ import org.jspecify.annotations.Nullable;
 public final class Resharding implements Fault {
     private final EmbeddedCluster cluster;
     private final List<Integer> slots;
-    private final ClusterNode target;
+    private final Server target;
     private final Consumer<ReshardProgress> progress;
     private final SlotMover mover;
+    private final HeldMigration held;
     private @Nullable Fault busHold;
     private volatile @Nullable ReshardStep step;
-    private volatile boolean active = true;
-    private final Resettable reset = new Resettable() {
-        @Override
-        public void beforeNodesReset() {
-            release();
-        }
-    };
 
     Resharding(EmbeddedCluster cluster, List<Integer> slots, ClusterNode target, Consumer<ReshardProgress> progress) {
         this.cluster = cluster;
         this.slots = slots;
-        this.target = target;
+        this.target = target.server();
         this.progress = progress;
-        this.mover = new SlotMover(cluster);
+        this.mover = new SlotMover(cluster.internal());
+        this.held = new HeldMigration(slots, this.target, false, this, () -> {
+            releaseBus();
+            mover.close();
+        });
     }
 
     void start(ReshardStep first) {
-        FaultScope scope = FaultScope.ofNodes(ActiveFault.Kind.MIGRATION, List.of(target.name()));
-        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, scope, () -> this);
-        cluster.internal().addResettable(reset);
+        held.register();
         try {
-            goOn(first);
+            advanceTo(first);
         } catch (RuntimeException | Error e) {
-            release();
+            held.release();
             throw e;
         }
     }
@@ -79,12 +74,7 @@ public final class Resharding implements Fault {
     public void advanceTo(ReshardStep next) {
         Objects.requireNonNull(next, "next");
         ReshardStep current = step;
-        if (!isActive()) {
-            throw new ClusterjarException("The migration has already ended: " + description());
-        }
-        if (current != null && next.compareTo(current) <= 0) {
-            throw new IllegalArgumentException("next=" + next + " must be later than the current step " + current);
-        }
+        held.checkAdvance(current, next);
         for (ReshardStep candidate : ReshardStep.values()) {
             if ((current == null || candidate.compareTo(current) > 0) && candidate.compareTo(next) <= 0) {
                 performStep(candidate, next);
@@ -120,9 +110,12 @@ public final class Resharding implements Fault {
     /** Assigns the slots to the target and holds back its bus messages until the returned fault is closed. */
     private Fault assignWithBusHeld() {
         List<ClusterNode> others =
-                cluster.nodes().stream().filter(node -> node != target).toList();
+                cluster.nodes().stream().filter(node -> node.server() != target).toList();
         Fault cut = cluster.network()
-                .partition(List.of(target), others, Cut.HOLD.on(Plane.BUS).oneWay());
+                .partition(
+                        List.of(cluster.nodeHandle(target)),
+                        others,
+                        Cut.HOLD.on(Plane.BUS).oneWay());
         try {
             slots.forEach(slot -> mover.assign(slot, target));
         } catch (RuntimeException | Error e) {
@@ -144,13 +137,11 @@ public final class Resharding implements Fault {
      */
     @Override
     public void close() {
-        if (!isActive()) {
-            release();
-            return;
+        if (isActive()) {
+            releaseBus();
+            mover.moveTo(target, slots, progress);
         }
-        releaseBus();
-        mover.move(slots.stream().map(slot -> new SlotMover.Move(slot, target)).toList(), progress);
-        release();
+        held.release();
     }
 
     private void releaseBus() {
@@ -159,39 +150,16 @@ public final class Resharding implements Fault {
         }
     }
 
-    ClusterNode target() {
-        return target;
-    }
-
-    List<Integer> slots() {
-        return slots;
-    }
-
-    /** Cancels the migration because its target was removed. */
-    void cancel() {
-        releaseBus();
-        release();
-    }
-
-    /** Releases the resources of a completed, failed or cancelled migration. */
-    void release() {
-        active = false;
-        cluster.internal().removeResettable(reset);
-        mover.close();
-        cluster.launcher().ifOpen(() -> cluster.faultRegistry().remove(this));
-    }
-
     @Override
     public boolean isActive() {
-        return active && !cluster.launcher().isClosed();
+        return held.isActive();
     }
 
     /** Returns a description of the slots, the target and the current step. */
     @Override
     public String description() {
         ReshardStep current = step;
-        return (slots.size() == 1 ? "slot " + slots.get(0) : slots.size() + " slots starting at " + slots.get(0))
-                + " migrating to " + target.name() + (current == null ? "" : ": " + current.description());
+        return held + (current == null ? "" : ": " + current.description());
     }
 
     @Override

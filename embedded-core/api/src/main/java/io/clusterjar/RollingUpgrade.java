@@ -1,7 +1,6 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.deployment.UpgradeOperator;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -30,7 +29,7 @@ public final class RollingUpgrade implements AutoCloseable {
     private RollingUpgrade(EmbeddedCluster cluster, ServerVersion version) {
         this.cluster = cluster;
         this.version = version;
-        operator = new UpgradeOperator(cluster, version);
+        operator = new UpgradeOperator(cluster.internal(), version);
         resetsAtStart = cluster.launcher().resets();
     }
 
@@ -80,8 +79,7 @@ public final class RollingUpgrade implements AutoCloseable {
 
     private void failOver(int maxShards) {
         operator.checkPreconditions();
-        List<ClusterNode> masters = operator.oldMastersWithReplicas();
-        masters.stream().limit(maxShards).forEach(operator::failOver);
+        operator.oldMastersWithReplicas().stream().limit(maxShards).forEach(operator::failOver);
         cluster.internal().topology().propagateTopology();
     }
 

@@ -17,6 +17,7 @@ import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.managed.EndpointRecord;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.internal.report.InlineState;
+import io.clusterjar.internal.reshard.HeldMigration;
 import io.clusterjar.internal.timeline.EventKind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class Deployment {
     private final ClientViews views;
     private final ClusterClock clock;
     private final DeploymentTopology topology;
+    private final List<HeldMigration> heldMigrations = new CopyOnWriteArrayList<>();
     private volatile @Nullable ControlPlane controlPlane;
 
     // Until the chaos and report packages take a Deployment.
@@ -115,6 +117,11 @@ public final class Deployment {
 
     public @Nullable ControlPlane controlPlane() {
         return controlPlane;
+    }
+
+    /** Returns the list in which held migrations register, oldest first. */
+    public List<HeldMigration> heldMigrations() {
+        return heldMigrations;
     }
 
     public Waiter await() {

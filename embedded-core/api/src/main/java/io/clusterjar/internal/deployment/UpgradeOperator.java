@@ -1,16 +1,11 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.StartFailedException;
-import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.internal.settings.Versions;
 import java.time.Duration;
 import java.util.List;
@@ -31,13 +26,13 @@ public final class UpgradeOperator {
     /** A replica that requests a second full synchronisation has not loaded the first. */
     private static final int MAX_FULL_SYNCS = 2;
 
-    private final EmbeddedCluster cluster;
+    private final Deployment cluster;
     private final Launcher launcher;
     private final ServerVersion version;
 
-    public UpgradeOperator(EmbeddedCluster cluster, ServerVersion version) {
+    public UpgradeOperator(Deployment cluster, ServerVersion version) {
         this.cluster = cluster;
-        this.launcher = Internals.launcher(cluster);
+        this.launcher = cluster.launcher();
         this.version = version;
     }
 
@@ -46,17 +41,17 @@ public final class UpgradeOperator {
         if (cluster.clock().isFrozen()) {
             throw failure("the clock is frozen. Unfreeze it first", null);
         }
-        for (ClusterNode node : cluster.nodes()) {
+        for (Server node : cluster.nodes()) {
             if (!node.isRunning()) {
-                throw failure(node.name() + " is " + Internals.stateText(node) + ". Restart or resume it first", null);
+                throw failure(node.name() + " is " + node.stateText() + ". Restart or resume it first", null);
             }
-            Internals.managedNode(node).checkProfile(Versions.profileOf(version));
-            if (launcher.query(() -> Internals.managedNode(node).hasOpenSlots()
-                    || inspector(node).isMigratingAtomically())) {
+            node.managedNode().checkProfile(Versions.profileOf(version));
+            if (launcher.query(
+                    () -> node.managedNode().hasOpenSlots() || node.inspector().isMigratingAtomically())) {
                 throw failure(node.name() + " is migrating slots. Complete the migration first", null);
             }
         }
-        for (ClusterNode master : oldMasters()) {
+        for (Server master : oldMasters()) {
             if (cluster.replicasOf(master).isEmpty() && (!master.slots().isEmpty() || master.keyCount() > 0)) {
                 throw failure(
                         master.name() + " has no replica to fail over to. Configure replicas = 1, call addReplica(..),"
@@ -66,16 +61,16 @@ public final class UpgradeOperator {
         }
     }
 
-    private List<ClusterNode> oldMasters() {
+    private List<Server> oldMasters() {
         return cluster.masters().stream().filter(this::isOld).toList();
     }
 
-    private boolean isOld(ClusterNode node) {
+    private boolean isOld(Server node) {
         return node.version() != version;
     }
 
     /** Returns the masters that still need a failover. */
-    public List<ClusterNode> oldMastersWithReplicas() {
+    public List<Server> oldMastersWithReplicas() {
         return oldMasters().stream()
                 .filter(master -> !cluster.replicasOf(master).isEmpty())
                 .toList();
@@ -86,12 +81,12 @@ public final class UpgradeOperator {
         cluster.replicas().forEach(this::upgradeReplica);
     }
 
-    private void upgradeReplica(ClusterNode replica) {
+    private void upgradeReplica(Server replica) {
         if (!isOld(replica)) {
             return;
         }
-        ClusterNode master = replica.master()
-                .filter(ClusterNode::isRunning)
+        Server master = replica.master()
+                .filter(Server::isRunning)
                 .orElseThrow(() -> failure(replica.name() + " is not the replica of a running master", null));
         ServerVersion old = replica.version();
         long syncLimit = launcher.query(() -> fullSyncs(master)) + MAX_FULL_SYNCS;
@@ -102,7 +97,7 @@ public final class UpgradeOperator {
         }
         if (!replica.isMaster()) {
             // A clean shutdown could save a file that the old version cannot read.
-            launcher.lifecycle().crash(Internals.managedNode(replica));
+            launcher.lifecycle().crash(replica.managedNode());
             replica.restartAs(old);
             await(() -> isInSync(replica, master), STEP_TIMEOUT);
         }
@@ -112,12 +107,12 @@ public final class UpgradeOperator {
                         + "): the full synchronisation did not complete. Either " + version.id()
                         + " cannot load that master's snapshots, or a fault interrupted it. " + replica.name()
                         + " now runs " + replica.version().id() + ", and " + master.name() + " is unchanged\n"
-                        + InlineState.of(cluster),
+                        + cluster.summary(),
                 null);
     }
 
     /** Restarts a node as the new version, or as its old version if it cannot read its files. */
-    private void restart(ClusterNode node) {
+    private void restart(Server node) {
         try {
             node.restartAs(version);
         } catch (StartFailedException e) {
@@ -126,20 +121,20 @@ public final class UpgradeOperator {
         }
     }
 
-    private static long fullSyncs(ClusterNode master) {
-        return master.isRunning() ? inspector(master).fullSyncs() : 0;
+    private static long fullSyncs(Server master) {
+        return master.isRunning() ? master.inspector().fullSyncs() : 0;
     }
 
     /** Clients do not see a replica before its offset is above 0. */
-    private static boolean isInSync(ClusterNode replica, ClusterNode master) {
+    private static boolean isInSync(Server replica, Server master) {
         return replica.isLinkedTo(master) && replica.replicationOffset() > 0 && replica.isClusterOk();
     }
 
     /** Promotes an upgraded replica with {@code CLUSTER FAILOVER}, which pauses writes until it has caught up. */
-    public void failOver(ClusterNode master) {
-        List<ClusterNode> replicas = cluster.replicasOf(master);
+    public void failOver(Server master) {
+        List<Server> replicas = cluster.replicasOf(master);
         replicas.forEach(this::upgradeReplica);
-        ClusterNode successor = replicas.stream()
+        Server successor = replicas.stream()
                 .findFirst()
                 .orElseThrow(() -> failure(master.name() + " has no running replica", null));
         require(successor.name() + " is in sync with " + master.name(), () -> isInSync(successor, master));
@@ -148,11 +143,11 @@ public final class UpgradeOperator {
             if (attempt == MAX_FAILOVER_ATTEMPTS) {
                 throw failure(
                         successor.name() + " did not replace " + master.name() + " in " + attempt
-                                + " manual failovers\n" + InlineState.of(cluster),
+                                + " manual failovers\n" + cluster.summary(),
                         null);
             }
             requireAllWrites(successor, master);
-            var unused = Internals.administer(successor, "CLUSTER", "FAILOVER");
+            var unused = successor.administer("CLUSTER", "FAILOVER");
             await(successor::isMaster, FAILOVER_TIMEOUT);
         }
         require(
@@ -165,36 +160,36 @@ public final class UpgradeOperator {
     }
 
     /** A replica ignores a command that its version lacks, and its offset still catches up. */
-    private void requireAllWrites(ClusterNode replica, ClusterNode master) {
+    private void requireAllWrites(Server replica, Server master) {
         long failed =
-                launcher.query(() -> replica.isRunning() ? inspector(replica).failedPropagations() : 0);
+                launcher.query(() -> replica.isRunning() ? replica.inspector().failedPropagations() : 0);
         if (failed > 0) {
             throw failure(
                     "promoting " + replica.name() + " (" + replica.version().id() + ") would lose writes, because it"
                             + " could not execute " + failed + " replicated command(s) of " + master.name() + " ("
-                            + master.version().id() + ")\n" + InlineState.of(cluster),
+                            + master.version().id() + ")\n" + cluster.summary(),
                     null);
         }
     }
 
     /** A vote is lost if the voter has no link to the candidate yet, and the next election is a minute later. */
-    private boolean isConnected(ClusterNode node) {
+    private boolean isConnected(Server node) {
         return node.isRunning()
                 && cluster.nodes().stream()
-                        .filter(ClusterNode::isRunning)
-                        .allMatch(other -> inspector(other).hasBusLinkTo(node.id())
-                                && inspector(node).hasBusLinkTo(other.id()));
+                        .filter(Server::isRunning)
+                        .allMatch(other -> other.inspector().hasBusLinkTo(node.id())
+                                && node.inspector().hasBusLinkTo(other.id()));
     }
 
-    private boolean allKnowRoleOf(ClusterNode node) {
+    private boolean allKnowRoleOf(Server node) {
         return node.isRunning()
-                && cluster.nodes().stream().filter(ClusterNode::isRunning).allMatch(other -> inspector(other)
-                        .knowsRoleOf(inspector(node)));
+                && cluster.nodes().stream().filter(Server::isRunning).allMatch(other -> other.inspector()
+                        .knowsRoleOf(node.inspector()));
     }
 
     /** Restarts the masters that have neither slots nor keys, and therefore need no failover. */
     public void upgradeEmptyMasters() {
-        for (ClusterNode master : oldMasters()) {
+        for (Server master : oldMasters()) {
             if (!master.slots().isEmpty() || master.keyCount() > 0) {
                 throw failure(master.name() + " became a master during the upgrade. Repeat the call", null);
             }
@@ -203,24 +198,20 @@ public final class UpgradeOperator {
         }
     }
 
-    private static NodeInspector inspector(ClusterNode node) {
-        return Internals.managedNode(node).redisNode().inspector();
-    }
-
     private void require(String description, BooleanSupplier condition) {
         if (!await(condition, STEP_TIMEOUT)) {
             throw failure(
                     "timed out after " + Durations.format(STEP_TIMEOUT) + " waiting until " + description + "\n"
-                            + InlineState.of(cluster),
+                            + cluster.summary(),
                     null);
         }
     }
 
     private boolean await(BooleanSupplier condition, Duration timeout) {
-        return InternalCalls.call(() -> launcher.runtime().await(condition, timeout, Duration.ZERO));
+        return cluster.await().atMost(timeout).tryUntil(condition);
     }
 
     private ClusterjarException failure(String reason, @Nullable Throwable cause) {
-        return InternalCalls.failure("Cannot upgrade to " + version.id() + ": " + reason, cause);
+        return new ClusterjarException("Cannot upgrade to " + version.id() + ": " + reason, cause);
     }
 }

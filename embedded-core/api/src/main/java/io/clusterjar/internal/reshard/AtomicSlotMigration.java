@@ -2,8 +2,7 @@ package io.clusterjar.internal.reshard;
 
 import io.clusterjar.AtomicReshardStep;
 import io.clusterjar.AwaitTimeoutException;
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.NodeState;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.ReshardProgress;
@@ -14,8 +13,8 @@ import io.clusterjar.engine.profile.MigrationFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.SlotSpan;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,15 +29,15 @@ import org.jspecify.annotations.Nullable;
  * sends the dialect's command and waits. Used by one thread, never an event loop.
  */
 public final class AtomicSlotMigration {
-    private final EmbeddedCluster cluster;
+    private final Deployment cluster;
     private final SlotSet slots;
-    private final ClusterNode source;
-    private final ClusterNode target;
+    private final Server source;
+    private final Server target;
 
     /** The task of the node that received the command. Read at safepoints only. */
     private @Nullable MigrationTask task;
 
-    private AtomicSlotMigration(EmbeddedCluster cluster, SlotSet slots, ClusterNode source, ClusterNode target) {
+    private AtomicSlotMigration(Deployment cluster, SlotSet slots, Server source, Server target) {
         this.cluster = cluster;
         this.slots = slots;
         this.source = source;
@@ -46,18 +45,18 @@ public final class AtomicSlotMigration {
     }
 
     /** Returns one migration for each master other than the target that owns some of the slots. */
-    public static List<AtomicSlotMigration> plan(EmbeddedCluster cluster, List<Integer> slots, ClusterNode target) {
+    public static List<AtomicSlotMigration> plan(Deployment cluster, List<Integer> slots, Server target) {
         requireSupport(target);
-        Map<ClusterNode, SlotSet> bySource = new LinkedHashMap<>();
+        Map<Server, SlotSet> bySource = new LinkedHashMap<>();
         for (int slot : slots) {
             bySource.computeIfAbsent(cluster.masterOfSlot(slot), owner -> new SlotSet())
                     .set(slot);
         }
         bySource.remove(target);
-        for (ClusterNode source : bySource.keySet()) {
+        for (Server source : bySource.keySet()) {
             requireSupport(source);
             if (source.version() != target.version()) {
-                throw InternalCalls.failure("Cannot migrate slots atomically from " + source.name() + " ("
+                throw new ClusterjarException("Cannot migrate slots atomically from " + source.name() + " ("
                         + source.version().id() + ") to " + target.name() + " ("
                         + target.version().id()
                         + "): their protocols differ. Give both nodes the same version.");
@@ -68,22 +67,23 @@ public final class AtomicSlotMigration {
                 .toList();
     }
 
-    private static void requireSupport(ClusterNode node) {
+    private static void requireSupport(Server node) {
         SlotMover.requireRunningMaster(node);
         if (!profile(node).has(MigrationFeature.ATOMIC)) {
-            throw InternalCalls.failure(node.name() + " runs " + node.version().id()
-                    + ", which has no atomic slot migration. Select ServerVersion.REDIS_8_8 or VALKEY_9_1, "
-                    + "or reshard without atomically().");
+            throw new ClusterjarException(
+                    node.name() + " runs " + node.version().id()
+                            + ", which has no atomic slot migration. Select ServerVersion.REDIS_8_8 or VALKEY_9_1, "
+                            + "or reshard without atomically().");
         }
     }
 
-    private static ServerProfile profile(ClusterNode node) {
-        return SlotMigration.inspector(node).config().profile();
+    private static ServerProfile profile(Server node) {
+        return node.inspector().config().profile();
     }
 
     /** Migrates the slots, one source after the other, and calls the listener after each source. */
     public static ReshardProgress moveAll(
-            EmbeddedCluster cluster, List<Integer> slots, ClusterNode target, Consumer<ReshardProgress> listener) {
+            Deployment cluster, List<Integer> slots, Server target, Consumer<ReshardProgress> listener) {
         List<AtomicSlotMigration> migrations = plan(cluster, slots, target);
         int done = slots.size()
                 - migrations.stream().mapToInt(each -> each.slots.count()).sum();
@@ -100,7 +100,7 @@ public final class AtomicSlotMigration {
     /** Starts the migration, and waits until it is held at {@code step} or, if that is null, complete. */
     public void start(@Nullable AtomicReshardStep step) {
         boolean byTarget = profile(target).has(MigrationFeature.STARTED_BY_TARGET);
-        ClusterNode initiator = byTarget ? target : source;
+        Server initiator = byTarget ? target : source;
         List<String> command = new ArrayList<>(
                 byTarget
                         ? List.of("CLUSTER", "MIGRATION", "IMPORT")
@@ -111,11 +111,11 @@ public final class AtomicSlotMigration {
         if (!byTarget) {
             command.addAll(List.of("NODE", target.id()));
         }
-        InternalCalls.atSafepoint(Internals.launcher(cluster), () -> {
+        cluster.atSafepoint(() -> {
             try {
-                var unused = Internals.administer(initiator, command.toArray(String[]::new));
+                var unused = initiator.administer(command.toArray(String[]::new));
             } catch (RedisErrorException e) {
-                throw InternalCalls.failure(initiator.name() + " rejected the slot migration: " + e.getMessage(), e);
+                throw new ClusterjarException(initiator.name() + " rejected the slot migration: " + e.getMessage(), e);
             }
             task = migrations(initiator).find(slots);
             migrations(source).holdAt(slots, phaseOf(step));
@@ -137,7 +137,7 @@ public final class AtomicSlotMigration {
 
     private void requireSuccess(@Nullable String failure) {
         if (failure != null) {
-            throw InternalCalls.failure("The atomic slot migration from " + source.name() + " to " + target.name()
+            throw new ClusterjarException("The atomic slot migration from " + source.name() + " to " + target.name()
                     + " was aborted: " + failure.strip());
         }
     }
@@ -147,7 +147,7 @@ public final class AtomicSlotMigration {
     }
 
     private void holdAt(@Nullable AtomicReshardStep step) {
-        InternalCalls.atSafepoint(Internals.launcher(cluster), () -> {
+        cluster.atSafepoint(() -> {
             if (isAlive(source)) {
                 migrations(source).holdAt(slots, phaseOf(step));
             }
@@ -173,18 +173,16 @@ public final class AtomicSlotMigration {
     }
 
     private void awaitState(String description, BooleanSupplier condition) {
-        cluster.await()
-                .atMost(SlotMover.REPLY_TIMEOUT)
-                .until(description, () -> cluster.atOneMoment(condition::getAsBoolean));
+        cluster.await().atMost(SlotMover.REPLY_TIMEOUT).poll(description, () -> cluster.query(condition::getAsBoolean));
     }
 
     private @Nullable String findFailure() {
         if (isOwner(target)) {
             return null;
         }
-        for (ClusterNode node : List.of(source, target)) {
+        for (Server node : List.of(source, target)) {
             if (!node.isRunning()) {
-                return node.name() + " is " + Internals.stateText(node);
+                return node.name() + " is " + node.stateText();
             }
         }
         MigrationTask started = Objects.requireNonNull(task);
@@ -199,8 +197,8 @@ public final class AtomicSlotMigration {
                 : null;
     }
 
-    private boolean isOwner(ClusterNode node) {
-        return node.isRunning() && Internals.managedNode(node).owns(slots.next(0));
+    private boolean isOwner(Server node) {
+        return node.isRunning() && node.managedNode().owns(slots.next(0));
     }
 
     private boolean isHeldAt(@Nullable Phase phase) {
@@ -212,14 +210,13 @@ public final class AtomicSlotMigration {
     private boolean isComplete() {
         return isOwner(target)
                 && isIdle(source)
-                && cluster.masters().stream().filter(ClusterNode::isRunning).allMatch(master -> Internals.managedNode(
-                                master)
+                && cluster.masters().stream().filter(Server::isRunning).allMatch(master -> master.managedNode()
                         .ownerOf(slots.next(0))
-                        .filter(Internals.managedNode(target)::isAt)
+                        .filter(target.managedNode()::isAt)
                         .isPresent());
     }
 
-    private boolean isIdle(ClusterNode node) {
+    private boolean isIdle(Server node) {
         MigrationTask own = node.isRunning() ? migrations(node).find(slots) : null;
         return own == null || !own.isUnfinished();
     }
@@ -231,8 +228,8 @@ public final class AtomicSlotMigration {
     }
 
     private void requestCancel() {
-        InternalCalls.atSafepoint(Internals.launcher(cluster), () -> {
-            for (ClusterNode node : List.of(source, target)) {
+        cluster.atSafepoint(() -> {
+            for (Server node : List.of(source, target)) {
                 if (isAlive(node)) {
                     migrations(node).cancel(slots);
                 }
@@ -241,18 +238,17 @@ public final class AtomicSlotMigration {
     }
 
     /** Returns true if the node has a process, and has not restarted as a version without atomic migration. */
-    private static boolean isAlive(ClusterNode node) {
+    private static boolean isAlive(Server node) {
         return (node.isRunning() || node.state() == NodeState.PAUSED)
                 && profile(node).has(MigrationFeature.ATOMIC);
     }
 
     /** Returns the number of keys that the target has in the slots. */
     public long keyCount() {
-        return cluster.atOneMoment(() -> migrations(target).countKeys(slots));
+        return cluster.query(() -> migrations(target).countKeys(slots));
     }
 
-    private static AtomicMigrations migrations(ClusterNode node) {
-        return Objects.requireNonNull(
-                Internals.managedNode(node).redisNode().cluster().atomicMigrations());
+    private static AtomicMigrations migrations(Server node) {
+        return Objects.requireNonNull(node.managedNode().redisNode().cluster().atomicMigrations());
     }
 }

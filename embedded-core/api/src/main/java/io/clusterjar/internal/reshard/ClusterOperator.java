@@ -1,17 +1,16 @@
 package io.clusterjar.internal.reshard;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.ReshardProgress;
+import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.LinkVerifier;
-import io.clusterjar.internal.report.InlineState;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,81 +21,80 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds and removes cluster nodes and rebalances slots. */
 public final class ClusterOperator {
-    /** The state that {@link EmbeddedCluster} keeps about its nodes. */
-    public interface Membership {
-        /** Starts a replica of {@code master}, or a master if it is null. Called at a safepoint. */
-        ClusterNode start(@Nullable ClusterNode master);
 
-        /** Stops a node and removes it from the cluster's lists. Called at a safepoint. */
-        void discard(ClusterNode node);
+    /** The maximum number of nodes. */
+    public static final int MAX_NODES = 1000;
 
-        /** Waits for a condition, and then until clients can see the new topology. */
-        void awaitTopology(String description, BooleanSupplier condition);
+    private final Deployment cluster;
 
-        /** Returns the slots of the migrations to {@code target} that are held at a step. */
-        SlotSet heldSlots(ClusterNode target);
-
-        void cancelHeldMigrations(ClusterNode target);
-    }
-
-    private final EmbeddedCluster cluster;
-    private final Launcher launcher;
-    private final Membership membership;
-
-    public ClusterOperator(EmbeddedCluster cluster, Membership membership) {
+    public ClusterOperator(Deployment cluster) {
         this.cluster = cluster;
-        this.launcher = Internals.launcher(cluster);
-        this.membership = membership;
     }
 
     /** Adds a replica of {@code master}, or a new master if it is null. */
-    public ClusterNode add(@Nullable ClusterNode master) {
-        if (cluster.nodes().size() >= EmbeddedClusterBuilder.MAX_NODES) {
-            throw InternalCalls.failure("Cannot add a node: the cluster already has the maximum of "
-                    + EmbeddedClusterBuilder.MAX_NODES + " nodes");
+    public Server add(@Nullable Server master) {
+        if (cluster.nodes().size() >= MAX_NODES) {
+            throw new ClusterjarException(
+                    "Cannot add a node: the cluster already has the maximum of " + MAX_NODES + " nodes");
         }
         if (master != null) {
             requireClockRunning("synchronise a replica");
         }
-        ClusterNode[] added = new ClusterNode[1];
-        InternalCalls.atSafepoint(launcher, () -> {
+        Server added = cluster.callAtSafepoint(() -> {
             if (master != null) {
                 requireRunningMaster(master);
             }
-            added[0] = membership.start(master);
+            return start(master);
         });
         if (master != null) {
-            membership.awaitTopology(added[0].name() + " is in sync with " + master.name(), () -> isInSync(added[0]));
+            awaitTopology(added.name() + " is in sync with " + master.name(), () -> isInSync(added));
         }
-        return added[0];
+        return added;
+    }
+
+    private Server start(@Nullable Server master) {
+        ManagedNode added;
+        try {
+            added = cluster.launcher().add(master == null ? null : master.managedNode());
+        } catch (UncheckedIOException | LinkVerifier.RejectedLinkException e) {
+            throw new StartFailedException("The new node cannot start: " + e.getMessage(), e);
+        }
+        cluster.serverRegistry().refresh();
+        return cluster.serverRegistry().serverOf(added);
+    }
+
+    /** Waits for a condition, and then until clients can see the new topology. */
+    private void awaitTopology(String description, BooleanSupplier condition) {
+        cluster.await().until(description, condition);
+        cluster.topology().propagateTopology();
     }
 
     private void requireClockRunning(String operation) {
         if (cluster.clock().isFrozen()) {
-            throw InternalCalls.failure("Cannot " + operation + " while the clock is frozen. Unfreeze it first.");
+            throw new ClusterjarException("Cannot " + operation + " while the clock is frozen. Unfreeze it first.");
         }
     }
 
-    private static void requireRunningMaster(ClusterNode master) {
+    private static void requireRunningMaster(Server master) {
         if (!master.isMaster()) {
             throw new IllegalArgumentException("master=" + master + " is a replica; pass a master");
         }
         if (!master.isRunning()) {
-            throw InternalCalls.failure("Cannot add a replica: " + master + " is " + Internals.stateText(master));
+            throw new ClusterjarException("Cannot add a replica: " + master + " is " + master.stateText());
         }
     }
 
-    private static boolean isInSync(ClusterNode replica) {
+    private static boolean isInSync(Server replica) {
         return replica.master().filter(replica::isLinkedTo).isPresent() && replica.replicationOffset() > 0;
     }
 
     /** Removes a node permanently. */
-    public void remove(ClusterNode node) {
+    public void remove(Server node) {
         if (!cluster.nodes().contains(node)) {
             return;
         }
-        List<ClusterNode> orphans = cluster.replicasOf(node);
-        List<ClusterNode> remaining =
+        List<Server> orphans = cluster.replicasOf(node);
+        List<Server> remaining =
                 cluster.masters().stream().filter(master -> master != node).toList();
         if (remaining.isEmpty()) {
             throw new IllegalArgumentException("node=" + node + " is the last master and cannot be removed");
@@ -106,44 +104,43 @@ public final class ClusterOperator {
         }
         cancelMigrationsTo(node);
         if (node.isRunning() && node.isMaster()) {
-            List<ClusterNode> masters = cluster.masters();
+            List<Server> masters = cluster.masters();
             move(masters, SlotBalancer.drain(slotsOf(masters), masters.indexOf(node)), progress -> {});
         }
         requireNoSlots(node);
-        for (ClusterNode orphan : orphans) {
-            ClusterNode newMaster = remaining.stream()
-                    .filter(ClusterNode::isMaster)
+        for (Server orphan : orphans) {
+            Server newMaster = remaining.stream()
+                    .filter(Server::isMaster)
                     .min(Comparator.comparingInt(
-                            (ClusterNode master) -> cluster.replicasOf(master).size()))
+                            (Server master) -> cluster.replicasOf(master).size()))
                     .orElseThrow();
             if (orphan.isRunning()) {
-                InternalCalls.atSafepoint(
-                        launcher,
-                        () -> LinkVerifier.verifyReplica(
-                                Internals.managedNode(orphan), Internals.managedNode(newMaster)));
+                cluster.atSafepoint(() -> LinkVerifier.verifyReplica(orphan.managedNode(), newMaster.managedNode()));
             }
-            var unused = Internals.administer(orphan, "CLUSTER", "REPLICATE", newMaster.id());
+            var unused = orphan.administer("CLUSTER", "REPLICATE", newMaster.id());
         }
-        InternalCalls.atSafepoint(launcher, () -> membership.discard(node));
-        membership.cancelHeldMigrations(node);
-        membership.awaitTopology(
-                "the replicas of " + node.name() + " are in sync with their new masters",
-                () -> orphans.stream().allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
+        cluster.atSafepoint(() -> {
+            cluster.launcher().remove(node.managedNode());
+            cluster.nodeController().clearProcessFaults(node);
+            cluster.serverRegistry().refresh();
+        });
+        HeldMigration.keyByKeyTo(node).forEach(HeldMigration::release);
+        awaitTopology("the replicas of " + node.name() + " are in sync with their new masters", () -> orphans.stream()
+                .allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
     }
 
     /** Cancels unfinished migrations to a node and returns their keys to the slot owners. */
-    private void cancelMigrationsTo(ClusterNode node) {
-        List<Integer> slots = cluster.atOneMoment(() -> {
+    private void cancelMigrationsTo(Server node) {
+        List<Integer> slots = cluster.query(() -> {
             SlotSet all = slotsMigratingTo(node);
             if (node.isRunning() && node.isMaster()) {
-                NodeInspector inspector = SlotMigration.inspector(node);
+                NodeInspector inspector = node.inspector();
                 IntStream.range(0, Slots.COUNT)
                         .filter(slot -> inspector.countKeysInSlot(slot) > 0
                                 || inspector.openSlots().get(slot)
-                                        && Internals.findMasterOfSlot(cluster, slot)
-                                                .isPresent())
+                                        && cluster.findMasterOfSlot(slot).isPresent())
                         .forEach(all::set);
-                all.removeAll(Internals.managedNode(node).redisNode().ownSlots());
+                all.removeAll(node.managedNode().redisNode().ownSlots());
             }
             return IntStream.range(0, Slots.COUNT).filter(all::get).boxed().toList();
         });
@@ -160,24 +157,24 @@ public final class ClusterOperator {
      * Returns the slots that are migrating to a node, even if it has since been failed over. A failover of the source
      * loses the migration state, so held slots are also detected by the location of their keys.
      */
-    private SlotSet slotsMigratingTo(ClusterNode node) {
-        SlotSet paused = membership.heldSlots(node);
+    private SlotSet slotsMigratingTo(Server node) {
+        SlotSet paused = new SlotSet();
+        HeldMigration.keyByKeyTo(node).forEach(held -> held.slots().forEach(paused::set));
         SlotSet all = new SlotSet();
         SlotSet migratingElsewhere = new SlotSet();
         String id = node.id();
-        for (ClusterNode master : cluster.masters()) {
-            NodeInspector inspector = SlotMigration.inspector(master);
+        for (Server master : cluster.masters()) {
+            NodeInspector inspector = master.inspector();
             SlotSet open = inspector.openSlots();
             for (int slot = open.next(0); slot >= 0; slot = open.next(slot + 1)) {
                 if (inspector.isMigrating(slot, id)) {
                     all.set(slot);
-                } else if (Internals.managedNode(master).owns(slot)) {
+                } else if (master.managedNode().owns(slot)) {
                     migratingElsewhere.set(slot);
                 }
             }
             for (int slot = paused.next(0); slot >= 0; slot = paused.next(slot + 1)) {
-                if (inspector.countKeysInSlot(slot) > 0
-                        && !Internals.managedNode(master).owns(slot)) {
+                if (inspector.countKeysInSlot(slot) > 0 && !master.managedNode().owns(slot)) {
                     all.set(slot);
                 }
             }
@@ -186,39 +183,39 @@ public final class ClusterOperator {
         return all;
     }
 
-    private void requireNoSlots(ClusterNode node) {
-        boolean hasSlots = cluster.atOneMoment(() -> cluster.masters().stream()
-                .map(SlotMigration::inspector)
+    private void requireNoSlots(Server node) {
+        boolean hasSlots = cluster.query(() -> cluster.masters().stream()
+                .map(Server::inspector)
                 .anyMatch(inspector -> inspector.slotCountOf(node.id()) > 0
                         || !node.isRunning()
                                 && !inspector.slotsStrandedAt(node.id()).isEmpty()));
         if (hasSlots) {
-            throw InternalCalls.failure(node + " is " + Internals.stateText(node)
+            throw new ClusterjarException(node + " is " + node.stateText()
                     + " and still owns or imports slots, so it cannot be removed. "
                     + "Restart it, or wait for a failover.\n"
-                    + InlineState.of(cluster));
+                    + cluster.summary());
         }
     }
 
     /** Distributes the slots evenly among the running masters. No listener observes them, so several move at a time. */
     public ReshardProgress rebalance() {
-        List<ClusterNode> masters = cluster.masters();
+        List<Server> masters = cluster.masters();
         try (SlotMover mover = new SlotMover(cluster)) {
             return mover.movePipelined(resolve(masters, planRebalance(masters, Map.of())));
         }
     }
 
     /** Distributes the slots among the running masters by weight. */
-    public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
-        List<ClusterNode> masters = cluster.masters();
+    public ReshardProgress rebalance(Map<Server, Double> weights, Consumer<ReshardProgress> listener) {
+        List<Server> masters = cluster.masters();
         return move(masters, planRebalance(masters, weights), listener);
     }
 
-    private List<SlotBalancer.Move> planRebalance(List<ClusterNode> masters, Map<ClusterNode, Double> weights) {
+    private List<SlotBalancer.Move> planRebalance(List<Server> masters, Map<Server, Double> weights) {
         double[] shares = new double[masters.size()];
         boolean anyPositive = false;
         for (int i = 0; i < shares.length; i++) {
-            ClusterNode master = masters.get(i);
+            Server master = masters.get(i);
             shares[i] = weights.getOrDefault(master, 1.0);
             if (!(shares[i] >= 0) || Double.isInfinite(shares[i])) {
                 throw new IllegalArgumentException(
@@ -236,20 +233,20 @@ public final class ClusterOperator {
         return SlotBalancer.balance(slotsOf(masters), shares);
     }
 
-    private List<SlotSet> slotsOf(List<ClusterNode> masters) {
-        return cluster.atOneMoment(() -> masters.stream()
-                .map(master -> Internals.managedNode(master).redisNode().ownSlots())
+    private List<SlotSet> slotsOf(List<Server> masters) {
+        return cluster.query(() -> masters.stream()
+                .map(master -> master.managedNode().redisNode().ownSlots())
                 .toList());
     }
 
     private ReshardProgress move(
-            List<ClusterNode> masters, List<SlotBalancer.Move> moves, Consumer<ReshardProgress> listener) {
+            List<Server> masters, List<SlotBalancer.Move> moves, Consumer<ReshardProgress> listener) {
         try (SlotMover mover = new SlotMover(cluster)) {
             return mover.move(resolve(masters, moves), listener);
         }
     }
 
-    private static List<SlotMover.Move> resolve(List<ClusterNode> masters, List<SlotBalancer.Move> moves) {
+    private static List<SlotMover.Move> resolve(List<Server> masters, List<SlotBalancer.Move> moves) {
         return moves.stream()
                 .map(move -> new SlotMover.Move(move.slot(), masters.get(move.to())))
                 .toList();

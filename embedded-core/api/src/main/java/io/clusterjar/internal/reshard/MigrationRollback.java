@@ -1,11 +1,9 @@
 package io.clusterjar.internal.reshard;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.report.InlineState;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,32 +15,32 @@ import java.util.List;
 final class MigrationRollback {
     private static final byte[] DEL = Bytes.latin1("DEL");
 
-    private final EmbeddedCluster cluster;
+    private final Deployment cluster;
 
-    MigrationRollback(EmbeddedCluster cluster) {
+    MigrationRollback(Deployment cluster) {
         this.cluster = cluster;
     }
 
     /** Returns the moves whose slot has an unfinished migration to a different target. */
     List<SlotMover.Move> findConflicts(List<SlotMover.Move> moves) {
-        return cluster.atOneMoment(() -> {
-            List<ClusterNode> masters = cluster.masters();
+        return cluster.query(() -> {
+            List<Server> masters = cluster.masters();
             return moves.stream().filter(move -> hasConflict(move, masters)).toList();
         });
     }
 
-    private boolean hasConflict(SlotMover.Move move, List<ClusterNode> masters) {
+    private boolean hasConflict(SlotMover.Move move, List<Server> masters) {
         SlotMigration migration = new SlotMigration(move.slot());
-        ClusterNode owner = cluster.masterOfSlot(move.slot());
+        Server owner = cluster.masterOfSlot(move.slot());
         return !otherImporters(move, owner, masters).isEmpty()
                 || owner.isRunning() && migration.isOpen(owner) && !migration.isMigrating(owner, move.target());
     }
 
     /** Returns the masters, other than owner and target, that import the slot or hold some of its keys. */
-    private static List<ClusterNode> otherImporters(SlotMover.Move move, ClusterNode owner, List<ClusterNode> masters) {
+    private static List<Server> otherImporters(SlotMover.Move move, Server owner, List<Server> masters) {
         SlotMigration migration = new SlotMigration(move.slot());
-        List<ClusterNode> importers = new ArrayList<>(0);
-        for (ClusterNode master : masters) {
+        List<Server> importers = new ArrayList<>(0);
+        for (Server master : masters) {
             if (master != owner
                     && master != move.target()
                     && !migration.isOwner(master)
@@ -71,11 +69,10 @@ final class MigrationRollback {
     }
 
     private void requireReady(SlotMover.Move move) {
-        ClusterNode owner = cluster.masterOfSlot(move.slot());
+        Server owner = cluster.masterOfSlot(move.slot());
         requireHoldersRunning(move, owner);
-        if (cluster.atOneMoment(
-                () -> !otherImporters(move, owner, cluster.masters()).isEmpty())) {
-            cluster.await().atMost(SlotMover.REPLY_TIMEOUT).node(owner).isClusterOk();
+        if (cluster.query(() -> !otherImporters(move, owner, cluster.masters()).isEmpty())) {
+            SlotMover.awaitClusterOk(cluster, owner);
         }
     }
 
@@ -93,11 +90,11 @@ final class MigrationRollback {
     }
 
     private boolean rollBackSlot(SlotMover.Move move) {
-        ClusterNode owner = cluster.masterOfSlot(move.slot());
+        Server owner = cluster.masterOfSlot(move.slot());
         requireHoldersRunning(move, owner); // a node may have gone down since the first check
         SlotMigration migration = new SlotMigration(move.slot());
         boolean hadKeys = false;
-        for (ClusterNode importer : otherImporters(move, owner, cluster.masters())) {
+        for (Server importer : otherImporters(move, owner, cluster.masters())) {
             hadKeys |= migration.keyCount(importer) > 0;
             returnKeys(migration, owner, importer);
         }
@@ -107,30 +104,29 @@ final class MigrationRollback {
         return hadKeys;
     }
 
-    private void requireHoldersRunning(SlotMover.Move move, ClusterNode owner) {
+    private void requireHoldersRunning(SlotMover.Move move, Server owner) {
         SlotMover.requireRunningMaster(owner);
-        for (ClusterNode node : cluster.nodes()) {
+        for (Server node : cluster.nodes()) {
             if (node != move.target()
                     && !node.isRunning()
-                    && cluster.atOneMoment(() -> SlotMigration.inspector(owner)
-                            .slotsStrandedAt(node.id())
-                            .get(move.slot()))) {
-                throw InternalCalls.failure(node.name() + " is " + Internals.stateText(node)
+                    && cluster.query(
+                            () -> owner.inspector().slotsStrandedAt(node.id()).get(move.slot()))) {
+                throw new ClusterjarException(node.name() + " is " + node.stateText()
                         + " and may hold the only copy of keys in slot "
                         + move.slot() + ". Restart or resume it, or wait for a failover.\n"
-                        + InlineState.of(cluster));
+                        + cluster.summary());
             }
         }
     }
 
-    private void returnKeys(SlotMigration migration, ClusterNode owner, ClusterNode importer) {
+    private void returnKeys(SlotMigration migration, Server owner, Server importer) {
         migration.reimport(importer, owner);
         migration.stabilise(owner);
         List<byte[]> keys = migration.keys(importer, Integer.MAX_VALUE);
         boolean copied = false;
         try {
             for (byte[] key : keys) {
-                if (!SlotMigration.inspector(owner).hasKey(key)) { // the owner's copy is newer
+                if (!owner.inspector().hasKey(key)) { // the owner's copy is newer
                     copy(importer, owner, key);
                 }
             }
@@ -141,22 +137,22 @@ final class MigrationRollback {
             }
         }
         for (byte[] key : keys) {
-            Internals.launcher(cluster).lifecycle().executeInternal(Internals.managedNode(importer), DEL, key);
-            SlotMigration.inspector(importer).history().onKeyDropped(key);
+            cluster.launcher().lifecycle().executeInternal(importer.managedNode(), DEL, key);
+            importer.inspector().history().onKeyDropped(key);
         }
         migration.stabilise(importer);
     }
 
-    private void copy(ClusterNode from, ClusterNode to, byte[] key) {
-        byte[][] args = SlotMigration.inspector(from).restoreCommand(key);
+    private void copy(Server from, Server to, byte[] key) {
+        byte[][] args = from.inspector().restoreCommand(key);
         if (args.length == 0) {
             return;
         }
-        byte[] reply = Internals.launcher(cluster).lifecycle().administer(Internals.managedNode(to), args);
+        byte[] reply = cluster.launcher().lifecycle().administer(to.managedNode(), args);
         if (reply[0] == '-') {
             String error = new String(reply, 1, reply.length - 1, StandardCharsets.UTF_8).strip();
-            throw InternalCalls.failure(to.name() + " cannot take keys back from " + from.name() + ": " + error);
+            throw new ClusterjarException(to.name() + " cannot take keys back from " + from.name() + ": " + error);
         }
-        SlotMigration.inspector(to).history().onKeyReturned(key);
+        to.inspector().history().onKeyReturned(key);
     }
 }

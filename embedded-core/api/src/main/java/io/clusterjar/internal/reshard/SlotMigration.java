@@ -1,12 +1,9 @@
 package io.clusterjar.internal.reshard;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Server;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +25,7 @@ public final class SlotMigration {
 
     /** Sends an administrative command, and returns true if the node accepted it. */
     public interface Sender {
-        boolean send(ClusterNode node, String... args);
+        boolean send(Server node, String... args);
     }
 
     private final int slot;
@@ -45,26 +42,26 @@ public final class SlotMigration {
     }
 
     /** Marks the slot as importing on the target, then as migrating on the source. */
-    boolean open(ClusterNode source, ClusterNode target) {
+    boolean open(Server source, Server target) {
         return setSlot(target, "IMPORTING", source) && markMigrating(source, target);
     }
 
     /** Like {@link #open}, but first corrects a target that does not see the source as the owner. */
-    boolean alignAndOpen(ClusterNode source, ClusterNode target) {
+    boolean alignAndOpen(Server source, Server target) {
         return (knowsOwner(target, source) || setOwner(target, source)) && open(source, target);
     }
 
-    boolean markMigrating(ClusterNode source, ClusterNode target) {
+    boolean markMigrating(Server source, Server target) {
         return setSlot(source, "MIGRATING", target);
     }
 
     /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
-    public static byte[][] migrateCommand(ClusterNode target, List<byte[]> keys) {
+    public static byte[][] migrateCommand(Server target, List<byte[]> keys) {
         return migrateCommands(target, List.of(keys)).get(0);
     }
 
     /** Returns a {@link #migrateCommand} for each batch of keys. */
-    static List<byte[][]> migrateCommands(ClusterNode target, List<List<byte[]>> batches) {
+    static List<byte[][]> migrateCommands(Server target, List<List<byte[]>> batches) {
         byte[][] prefix = migratePrefix(target);
         List<byte[][]> commands = new ArrayList<>(batches.size());
         for (List<byte[]> keys : batches) {
@@ -77,12 +74,18 @@ public final class SlotMigration {
         return commands;
     }
 
-    private static byte[][] migratePrefix(ClusterNode target) {
+    private static byte[][] migratePrefix(Server target) {
         List<byte[]> args = new ArrayList<>();
-        add(args, "MIGRATE", target.host(), Integer.toString(target.port()), "", "0");
+        add(
+                args,
+                "MIGRATE",
+                target.clientAddress().host(),
+                Integer.toString(target.clientAddress().port()),
+                "",
+                "0");
         add(args, Long.toString(MIGRATE_TIMEOUT_MS), "REPLACE");
-        String password = Internals.managedNode(target).initialParameter("masterauth");
-        String user = Internals.managedNode(target).initialParameter("masteruser");
+        String password = target.managedNode().initialParameter("masterauth");
+        String user = target.managedNode().initialParameter("masteruser");
         if (!password.isEmpty()) {
             add(args, user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH2", user, password});
         }
@@ -97,13 +100,13 @@ public final class SlotMigration {
     }
 
     /** Assigns the slot on its new owner, which announces it on the cluster bus. */
-    boolean assign(ClusterNode owner) {
+    boolean assign(Server owner) {
         return setOwner(owner, owner);
     }
 
     /** Assigns the slot on each running node of {@code masters} other than its new owner, in order. */
-    void announce(ClusterNode owner, List<ClusterNode> masters) {
-        for (ClusterNode master : masters) {
+    void announce(Server owner, List<Server> masters) {
+        for (Server master : masters) {
             try {
                 if (master != owner && master.isRunning()) {
                     setOwner(master, owner);
@@ -118,52 +121,49 @@ public final class SlotMigration {
     }
 
     /** Like {@link #announce}, but omits the masters that already know the owner. Call it at a safepoint. */
-    void announceWhereUnknown(ClusterNode owner, List<ClusterNode> masters) {
-        for (ClusterNode master : masters) {
+    void announceWhereUnknown(Server owner, List<Server> masters) {
+        for (Server master : masters) {
             if (master != owner && !knowsOwner(master, owner)) {
                 announce(owner, List.of(master));
             }
         }
     }
 
-    boolean knowsOwner(ClusterNode node, ClusterNode owner) {
-        return Internals.managedNode(owner)
-                .isAt(Internals.managedNode(node).ownerOf(slot).orElse(null));
+    boolean knowsOwner(Server node, Server owner) {
+        return owner.managedNode().isAt(node.managedNode().ownerOf(slot).orElse(null));
     }
 
     /** Sets the owner in one node's slot map. An importing node needs this, because it ignores gossip about the slot. */
-    boolean setOwner(ClusterNode node, ClusterNode owner) {
+    boolean setOwner(Server node, Server owner) {
         return setSlot(node, "NODE", owner);
     }
 
     /** Makes a node import the slot from its current owner, so that the node can receive or release keys. */
-    boolean reimport(ClusterNode node, ClusterNode owner) {
+    boolean reimport(Server node, Server owner) {
         return setOwner(node, owner) && setSlot(node, "IMPORTING", owner);
     }
 
     /** Clears the importing or migrating state. An owner must do so before it accepts returned keys. */
-    boolean stabilise(ClusterNode node) {
+    boolean stabilise(Server node) {
         return sender.send(node, "CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE");
     }
 
-    private boolean setSlot(ClusterNode node, String state, ClusterNode peer) {
+    private boolean setSlot(Server node, String state, Server peer) {
         return sender.send(node, "CLUSTER", "SETSLOT", Integer.toString(slot), state, idOf(peer));
     }
 
-    /** Returns {@link ClusterNode#id} without computing the node's whole status. */
-    private static String idOf(ClusterNode node) {
+    /** Returns {@link Server#id} without computing the node's whole status. */
+    private static String idOf(Server node) {
         return node.deployment()
-                .atOneMoment(() -> node.isRunning()
-                        ? Internals.managedNode(node).redisNode().id()
-                        : node.id());
+                .query(() -> node.isRunning() ? node.managedNode().redisNode().id() : node.id());
     }
 
-    private static boolean setSlotOrThrow(ClusterNode node, String... args) {
+    private static boolean setSlotOrThrow(Server node, String... args) {
         try {
-            var unused = Internals.administer(node, args);
+            var unused = node.administer(args);
             return true;
         } catch (RedisErrorException e) {
-            throw InternalCalls.failure(
+            throw new ClusterjarException(
                     node.name() + " rejected SETSLOT " + args[2] + " " + args[3] + ": " + e.getMessage(), e);
         }
     }
@@ -171,33 +171,29 @@ public final class SlotMigration {
     // ---- queries; call them at a safepoint
 
     /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
-    public boolean canStartAt(ClusterNode master) {
+    public boolean canStartAt(Server master) {
         return isOwner(master) && keyCount(master) > 0 && !isOpen(master);
     }
 
-    boolean isOwner(ClusterNode node) {
-        return Internals.managedNode(node).owns(slot);
+    boolean isOwner(Server node) {
+        return node.managedNode().owns(slot);
     }
 
     /** Returns true if the slot is importing or migrating on the node. */
-    boolean isOpen(ClusterNode node) {
-        return inspector(node).openSlots().get(slot);
+    boolean isOpen(Server node) {
+        return node.inspector().openSlots().get(slot);
     }
 
-    boolean isMigrating(ClusterNode source, ClusterNode target) {
-        return inspector(source).isMigrating(slot, idOf(target));
+    boolean isMigrating(Server source, Server target) {
+        return source.inspector().isMigrating(slot, idOf(target));
     }
 
-    int keyCount(ClusterNode node) {
-        return inspector(node).countKeysInSlot(slot);
+    int keyCount(Server node) {
+        return node.inspector().countKeysInSlot(slot);
     }
 
     /** Returns what {@code CLUSTER GETKEYSINSLOT} would. */
-    List<byte[]> keys(ClusterNode node, int maxKeys) {
-        return inspector(node).keysInSlot(slot, maxKeys);
-    }
-
-    static NodeInspector inspector(ClusterNode node) {
-        return Internals.managedNode(node).redisNode().inspector();
+    List<byte[]> keys(Server node, int maxKeys) {
+        return node.inspector().keysInSlot(slot, maxKeys);
     }
 }

@@ -1,9 +1,8 @@
 package io.clusterjar.internal.reshard;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.InProcessConnections;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,14 +29,14 @@ public final class SlotMigrationFault implements Fault {
     private static final byte[] ASKING = "ASKING".getBytes(StandardCharsets.UTF_8);
     private static final byte[] DEL = "DEL".getBytes(StandardCharsets.UTF_8);
 
-    private final RedisDeployment deployment;
+    private final Deployment deployment;
     private final InProcessConnections links;
     private final SlotMigration.Sender sender;
     private final SlotMigration migration;
     private final int slot;
-    private final ClusterNode target;
+    private final Server target;
     private final int keysToKeep;
-    private Optional<ClusterNode> pendingSource = Optional.empty();
+    private Optional<Server> pendingSource = Optional.empty();
     private boolean closing;
     /** The number of periods for which the migration has appeared complete on a healthy network. */
     private int stablePeriods;
@@ -45,9 +44,9 @@ public final class SlotMigrationFault implements Fault {
     private volatile boolean done;
 
     /** Marks the slot as importing and migrating. */
-    public SlotMigrationFault(int slot, ClusterNode owner, ClusterNode target, SlotMigration.Sender sender) {
+    public SlotMigrationFault(int slot, Server owner, Server target, SlotMigration.Sender sender) {
         this.deployment = owner.deployment();
-        this.links = InProcessConnections.administrative(Internals.launcher(deployment));
+        this.links = InProcessConnections.administrative(deployment.launcher());
         this.sender = sender;
         // Redis saves nodes.conf without fsync after SETSLOT, so a power loss would undo the change.
         this.migration = new SlotMigration(
@@ -60,14 +59,14 @@ public final class SlotMigrationFault implements Fault {
     }
 
     private void scheduleStep() {
-        Internals.chaos(deployment).scheduleRepair(PERIOD, this::step, () -> {
+        deployment.chaos().scheduleRepair(PERIOD, this::step, () -> {
             done = true;
             links.close();
         });
     }
 
     private void step() {
-        Optional<ClusterNode> owner = Internals.findMasterOfSlot(deployment, slot);
+        Optional<Server> owner = deployment.findMasterOfSlot(slot);
         if (owner.isPresent() && !isBusy()) {
             if (closing) {
                 tryFinish(owner.get());
@@ -75,7 +74,7 @@ public final class SlotMigrationFault implements Fault {
                 migrate(owner.get(), target, 1);
             }
         }
-        if (closing && owner.isEmpty() && deployment.nodes().stream().allMatch(ClusterNode::isRunning)) {
+        if (closing && owner.isEmpty() && deployment.nodes().stream().allMatch(Server::isRunning)) {
             assignOrphanedSlot();
             stablePeriods = 0;
         }
@@ -98,27 +97,27 @@ public final class SlotMigrationFault implements Fault {
     }
 
     /** Checks for completion twice, {@link #CONFIRMATION_PERIODS} periods apart. */
-    private void tryFinish(ClusterNode owner) {
+    private void tryFinish(Server owner) {
         if (stablePeriods == 0 || stablePeriods > CONFIRMATION_PERIODS) {
             boolean consistent = reconcile(owner);
             done = consistent && stablePeriods > 0;
             stablePeriods = consistent ? 1 : 0;
         } else {
-            stablePeriods = deployment.network().faults().isEmpty() ? stablePeriods + 1 : 1;
+            stablePeriods = deployment.isNetworkHealthy() ? stablePeriods + 1 : 1;
         }
     }
 
     /** Returns true if the last MIGRATE has not completed. */
     private boolean isBusy() {
-        if (pendingSource.isPresent() && links.isAnswered(Internals.managedNode(pendingSource.get()))) {
+        if (pendingSource.isPresent() && links.isAnswered(pendingSource.get().managedNode())) {
             pendingSource = Optional.empty();
         }
         return pendingSource.isPresent();
     }
 
     /** Takes the next step towards one agreed owner with all keys, and returns true when that is reached. */
-    private boolean reconcile(ClusterNode owner) {
-        ClusterNode destination = isMigrating(owner) ? target : owner;
+    private boolean reconcile(Server owner) {
+        Server destination = isMigrating(owner) ? target : owner;
         if (destination == owner && migration.isOpen(owner) && !migration.stabilise(owner)) {
             return false;
         }
@@ -126,8 +125,8 @@ public final class SlotMigrationFault implements Fault {
             migration.reimport(destination, owner); // it missed the owner's failover and would reject keys
             return false;
         }
-        List<ClusterNode> masters = deployment.masters();
-        for (ClusterNode master : masters) {
+        List<Server> masters = deployment.masters();
+        for (Server master : masters) {
             if (master != destination && migration.keyCount(master) > 0) {
                 if (master == owner || migration.reimport(master, owner)) {
                     migrate(master, destination, KEY_BATCH_SIZE);
@@ -142,23 +141,23 @@ public final class SlotMigrationFault implements Fault {
             return false;
         }
         boolean closed = true;
-        for (ClusterNode node : deployment.nodes()) {
+        for (Server node : deployment.nodes()) {
             closed &= node.isRunning() && (!migration.isOpen(node) || tryStabilise(node));
         }
         return closed;
     }
 
     /** A Valkey replica must get the command from its master, or a later promotion would reopen the migration. */
-    private boolean tryStabilise(ClusterNode node) {
+    private boolean tryStabilise(Server node) {
         if (node.isMaster()) {
             return migration.stabilise(node);
         }
-        node.master().filter(ClusterNode::isRunning).ifPresent(migration::stabilise);
+        node.master().filter(Server::isRunning).ifPresent(migration::stabilise);
         return false;
     }
 
     /** Returns true if both nodes still have the migration open. */
-    private boolean isMigrating(ClusterNode owner) {
+    private boolean isMigrating(Server owner) {
         return owner != target
                 && target.isRunning()
                 && target.isMaster()
@@ -166,25 +165,25 @@ public final class SlotMigrationFault implements Fault {
                 && migration.isOpen(target);
     }
 
-    private boolean reportsOwner(ClusterNode node, ClusterNode owner) {
-        return Internals.managedNode(node).seesAsOwner(slot, Internals.managedNode(owner));
+    private boolean reportsOwner(Server node, Server owner) {
+        return node.managedNode().seesAsOwner(slot, owner.managedNode());
     }
 
     /** Migrates keys. A stale copy on a node that does not own the slot is deleted if the destination has the key. */
-    private void migrate(ClusterNode from, ClusterNode to, int maxKeys) {
-        if (SlotMigration.inspector(to).isMigratingKeys()) {
+    private void migrate(Server from, Server to, int maxKeys) {
+        if (to.inspector().isMigratingKeys()) {
             return; // two nodes that migrate to each other block until the timeout
         }
         List<byte[]> keys = migration.keys(from, maxKeys);
         boolean stray = !from.owns(slot);
         for (byte[] key : keys) {
-            if (stray && SlotMigration.inspector(to).hasKey(key)) {
-                links.send(Internals.managedNode(from), ASKING);
-                links.send(Internals.managedNode(from), DEL, key);
+            if (stray && to.inspector().hasKey(key)) {
+                links.send(from.managedNode(), ASKING);
+                links.send(from.managedNode(), DEL, key);
                 return;
             }
         }
-        if (!links.send(Internals.managedNode(from), SlotMigration.migrateCommand(to, keys))) {
+        if (!links.send(from.managedNode(), SlotMigration.migrateCommand(to, keys))) {
             pendingSource = Optional.of(from);
         }
     }

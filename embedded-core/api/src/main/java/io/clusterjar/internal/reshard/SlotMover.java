@@ -1,16 +1,15 @@
 package io.clusterjar.internal.reshard;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.ReshardProgress;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeLifecycle;
-import io.clusterjar.internal.report.InlineState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,16 +29,16 @@ public final class SlotMover implements AutoCloseable {
     static final int SLOT_BATCH_SIZE = 64;
 
     /** A slot and its new owner. */
-    public record Move(int slot, ClusterNode target) {}
+    record Move(int slot, Server target) {}
 
-    private final EmbeddedCluster cluster;
+    private final Deployment cluster;
     private final InProcessConnections links;
     private final MigrationRollback rollback;
     private long keys;
 
-    public SlotMover(EmbeddedCluster cluster) {
+    public SlotMover(Deployment cluster) {
         this.cluster = cluster;
-        this.links = InProcessConnections.administrative(Internals.launcher(cluster));
+        this.links = InProcessConnections.administrative(cluster.launcher());
         this.rollback = new MigrationRollback(cluster);
     }
 
@@ -47,8 +46,13 @@ public final class SlotMover implements AutoCloseable {
         return keys;
     }
 
+    /** Migrates slots to one target, like {@link #move}. */
+    public ReshardProgress moveTo(Server target, List<Integer> slots, Consumer<ReshardProgress> listener) {
+        return move(slots.stream().map(slot -> new Move(slot, target)).toList(), listener);
+    }
+
     /** Completes the migrations in order, and calls the listener after each slot. */
-    public ReshardProgress move(List<Move> moves, Consumer<ReshardProgress> listener) {
+    ReshardProgress move(List<Move> moves, Consumer<ReshardProgress> listener) {
         cancelConflicting(moves);
         reopenAfterFailover(moves);
         int done = 0;
@@ -67,7 +71,7 @@ public final class SlotMover implements AutoCloseable {
      * at a time, so that a seed keeps its trace.
      */
     ReshardProgress movePipelined(List<Move> moves) {
-        if (!Internals.launcher(cluster).runtime().followsRealTime()) {
+        if (!cluster.launcher().runtime().followsRealTime()) {
             return move(moves, progress -> {});
         }
         cancelConflicting(moves);
@@ -102,7 +106,7 @@ public final class SlotMover implements AutoCloseable {
      * reports the cluster as down and rejects every key until all of them are corrected.
      */
     private void reopenAfterFailover(List<Move> moves) {
-        List<Move> stale = cluster.atOneMoment(
+        List<Move> stale = cluster.query(
                 () -> moves.stream().filter(this::importsFromFormerOwner).toList());
         if (!stale.isEmpty()) {
             runBatch(cluster, () -> stale.forEach(move -> open(move.slot, owner(move.slot), move.target)));
@@ -130,12 +134,12 @@ public final class SlotMover implements AutoCloseable {
     }
 
     /** Runs several commands in one safepoint, so that each node saves its configuration only once. */
-    static void runBatch(EmbeddedCluster cluster, Runnable commands) {
-        InternalCalls.atSafepoint(Internals.launcher(cluster), () -> {
-            NodeLifecycle lifecycle = Internals.launcher(cluster).lifecycle();
+    static void runBatch(Deployment cluster, Runnable commands) {
+        cluster.atSafepoint(() -> {
+            NodeLifecycle lifecycle = cluster.launcher().lifecycle();
             List<ManagedNode> all = cluster.nodes().stream()
-                    .filter(ClusterNode::isRunning)
-                    .map(Internals::managedNode)
+                    .filter(Server::isRunning)
+                    .map(Server::managedNode)
                     .toList();
             CleanupSteps steps = new CleanupSteps();
             steps.run(() -> {
@@ -149,7 +153,7 @@ public final class SlotMover implements AutoCloseable {
 
     private boolean tryMoveEmpty(Move move) {
         SlotMigration migration = new SlotMigration(move.slot);
-        ClusterNode source = owner(move.slot);
+        Server source = owner(move.slot);
         if (source != move.target) {
             open(move.slot, source, move.target);
             if (migration.keyCount(source) > 0) {
@@ -165,22 +169,22 @@ public final class SlotMover implements AutoCloseable {
     }
 
     /** Marks the slot as importing on the target and as migrating on the source. */
-    public void open(int slot, ClusterNode target) {
+    public void open(int slot, Server target) {
         cancelConflicting(List.of(new Move(slot, target)));
-        ClusterNode source = owner(slot);
+        Server source = owner(slot);
         if (source != target) {
             open(slot, source, target);
         }
     }
 
-    private void open(int slot, ClusterNode source, ClusterNode target) {
+    private void open(int slot, Server source, Server target) {
         requireRunningMaster(source);
         requireRunningMaster(target);
         new SlotMigration(slot).alignAndOpen(source, target);
     }
 
-    public void moveHalf(int slot, ClusterNode target) {
-        ClusterNode source = owner(slot);
+    public void moveHalf(int slot, Server target) {
+        Server source = owner(slot);
         if (source != target) {
             List<byte[]> all = new ArrayList<>(keysOf(source, slot, Integer.MAX_VALUE));
             all.sort(Arrays::compareUnsigned);
@@ -188,8 +192,8 @@ public final class SlotMover implements AutoCloseable {
         }
     }
 
-    public void moveAll(int slot, ClusterNode target) {
-        ClusterNode source = owner(slot);
+    public void moveAll(int slot, Server target) {
+        Server source = owner(slot);
         while (source != target) {
             List<byte[]> batch = keysOf(source, slot, KEY_BATCH_SIZE);
             if (batch.isEmpty()) {
@@ -199,50 +203,53 @@ public final class SlotMover implements AutoCloseable {
         }
     }
 
-    private void migrate(ClusterNode source, ClusterNode target, List<byte[]> all) {
+    private void migrate(Server source, Server target, List<byte[]> all) {
         for (int from = 0; from < all.size(); from += KEY_BATCH_SIZE) {
             List<byte[]> batch = all.subList(from, Math.min(all.size(), from + KEY_BATCH_SIZE));
             requireRunningMaster(source);
             requireRunningMaster(target);
             awaitClusterOk(cluster, target);
-            RespValue reply = InternalCalls.call(() -> links.call(
-                    Internals.managedNode(source), REPLY_TIMEOUT, SlotMigration.migrateCommand(target, batch)));
+            RespValue reply = InternalCalls.call(
+                    () -> links.call(source.managedNode(), REPLY_TIMEOUT, SlotMigration.migrateCommand(target, batch)));
             requireMigrated(reply, source, target);
             keys += batch.size();
         }
     }
 
     /** Waits until the target accepts keys. It may have just recovered. */
-    static void awaitClusterOk(EmbeddedCluster cluster, ClusterNode target) {
-        cluster.await().atMost(REPLY_TIMEOUT).node(target).isClusterOk();
+    static void awaitClusterOk(Deployment cluster, Server target) {
+        cluster.await()
+                .atMost(REPLY_TIMEOUT)
+                .waitFor(
+                        target.name() + " to report cluster_state:ok",
+                        () -> target.isRunning() && target.isClusterOk());
     }
 
-    static void requireMigrated(RespValue reply, ClusterNode source, ClusterNode target) {
+    static void requireMigrated(RespValue reply, Server source, Server target) {
         if (reply instanceof RespValue.ErrorReply error) {
-            throw InternalCalls.failure(
+            throw new ClusterjarException(
                     source.name() + " cannot migrate keys to " + target.name() + ": " + error.text());
         }
     }
 
-    public void assign(int slot, ClusterNode target) {
+    public void assign(int slot, Server target) {
         requireRunningMaster(target);
         new SlotMigration(slot).assign(target);
     }
 
-    private ClusterNode owner(int slot) {
+    private Server owner(int slot) {
         return cluster.masterOfSlot(slot);
     }
 
-    private List<byte[]> keysOf(ClusterNode node, int slot, int maxKeys) {
-        return cluster.atOneMoment(() -> new SlotMigration(slot).keys(node, maxKeys));
+    private List<byte[]> keysOf(Server node, int slot, int maxKeys) {
+        return cluster.query(() -> new SlotMigration(slot).keys(node, maxKeys));
     }
 
-    static void requireRunningMaster(ClusterNode node) {
+    static void requireRunningMaster(Server node) {
         if (!node.isRunning() || !node.isMaster()) {
-            throw InternalCalls.failure(
-                    node.name() + " is " + (node.isRunning() ? "a replica now" : Internals.stateText(node))
-                            + "; slots can only migrate between running masters\n"
-                            + InlineState.of(node.deployment()));
+            throw new ClusterjarException(node.name() + " is " + (node.isRunning() ? "a replica now" : node.stateText())
+                    + "; slots can only migrate between running masters\n"
+                    + node.deployment().summary());
         }
     }
 

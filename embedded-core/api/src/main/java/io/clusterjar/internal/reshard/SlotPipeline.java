@@ -1,12 +1,11 @@
 package io.clusterjar.internal.reshard;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.NodeState;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.InProcessConnections;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +31,11 @@ final class SlotPipeline {
         }
     }
 
-    private final EmbeddedCluster cluster;
+    private final Deployment cluster;
     private final InProcessConnections links;
     private final List<SlotMover.Move> moves;
-    private final ClusterNode source;
-    private final ClusterNode target;
+    private final Server source;
+    private final Server target;
     /** The keys of the next {@code MIGRATE} commands. */
     private final List<Batch> batches = new ArrayList<>();
 
@@ -53,7 +52,7 @@ final class SlotPipeline {
     private long keys;
 
     /** Prepares to migrate the longest prefix of {@code moves} that has one source and one target. */
-    SlotPipeline(EmbeddedCluster cluster, InProcessConnections links, List<SlotMover.Move> moves) {
+    SlotPipeline(Deployment cluster, InProcessConnections links, List<SlotMover.Move> moves) {
         this.cluster = cluster;
         this.links = links;
         this.moves = moves;
@@ -84,7 +83,7 @@ final class SlotPipeline {
     /** Assigns the slots that have been emptied, opens further slots and selects the keys to move next. */
     private void advanceWindow() {
         batches.clear();
-        if (!areBothMasters() || !cluster.activeFaults().isEmpty() || !isWindowIntact()) {
+        if (!areBothMasters() || !cluster.faultRegistry().active().isEmpty() || !isWindowIntact()) {
             stopped = true;
             return;
         }
@@ -119,8 +118,7 @@ final class SlotPipeline {
                 target, batches.stream().map(Batch::keys).toList());
         List<RespValue> replies = new ArrayList<>(commands.size());
         try {
-            InternalCalls.run(
-                    () -> links.pipeline(Internals.managedNode(source), SlotMover.REPLY_TIMEOUT, commands, replies));
+            InternalCalls.run(() -> links.pipeline(source.managedNode(), SlotMover.REPLY_TIMEOUT, commands, replies));
         } finally {
             for (int i = 0; i < replies.size() && !(replies.get(i) instanceof RespValue.ErrorReply); i++) {
                 Batch batch = batches.get(i);
@@ -178,7 +176,7 @@ final class SlotPipeline {
 
     /** Informs the masters that the target's broadcast has not reached since the last step. Usually there are none. */
     private void announceCompleted() {
-        List<ClusterNode> others = new ArrayList<>(cluster.masters());
+        List<Server> others = new ArrayList<>(cluster.masters());
         others.remove(source);
         for (; announced < done; announced++) {
             SlotMigration migration = migration(announced);

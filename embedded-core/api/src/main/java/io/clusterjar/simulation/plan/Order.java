@@ -3,6 +3,7 @@ package io.clusterjar.simulation.plan;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.slot.Slots;
@@ -170,8 +171,12 @@ public sealed interface Order extends FaultSpec {
             for (int i = 0; i < Slots.COUNT && !sources.isEmpty(); i++) {
                 int slot = (from + i) % Slots.COUNT;
                 for (ClusterNode owner : sources) {
-                    if (new SlotMigration(slot).canStartAt(owner)) {
-                        Fault migration = new SlotMigrationFault(slot, owner, target.get(), RetryingRepair::tryCommand);
+                    if (new SlotMigration(slot).canStartAt(Handles.server(owner))) {
+                        Fault migration = new SlotMigrationFault(
+                                slot,
+                                Handles.server(owner),
+                                Handles.server(target.get()),
+                                (node, args) -> RetryingRepair.tryCommand(Handles.node(deployment, node), args));
                         return FaultCombinators.combine(this, List.of(migration));
                     }
                 }

@@ -3,25 +3,28 @@ package io.clusterjar.internal.reshard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SlotMigrationTest {
-    private final RedisDeployment cluster =
+    private final RedisDeployment handle =
             EmbeddedCluster.builder().masters(3).replicas(0).spec().startStepped(1);
-    private final ClusterNode source = cluster.node(0);
-    private final ClusterNode target = cluster.node(1);
+    private final Deployment cluster = Handles.deployment(handle);
+    private final Server source = cluster.node(0);
+    private final Server target = cluster.node(1);
     private final List<String> sent = new ArrayList<>();
 
     @AfterEach
     void close() {
-        cluster.close();
+        handle.close();
     }
 
     private SlotMigration recording(boolean accepted) {

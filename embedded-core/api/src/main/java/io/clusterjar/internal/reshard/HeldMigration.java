@@ -1,0 +1,95 @@
+package io.clusterjar.internal.reshard;
+
+import io.clusterjar.ActiveFault;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.Fault;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Resettable;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.FaultScope;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The registration of a slot migration that a test holds at a step. It ends with {@link #release} or a reset. */
+public final class HeldMigration implements Resettable {
+    private final Deployment cluster;
+    private final List<Integer> slots;
+    private final Server target;
+    private final boolean atomic;
+    private final Fault fault;
+    private final Runnable cleanUp;
+    private volatile boolean active = true;
+
+    /**
+     * Creates an unregistered migration.
+     *
+     * @param fault the entry in the list of active faults
+     * @param cleanUp runs on each {@link #release}
+     */
+    public HeldMigration(List<Integer> slots, Server target, boolean atomic, Fault fault, Runnable cleanUp) {
+        this.cluster = target.deployment();
+        this.slots = slots;
+        this.target = target;
+        this.atomic = atomic;
+        this.fault = fault;
+        this.cleanUp = cleanUp;
+    }
+
+    /** Returns the held migrations to a node that are not atomic. */
+    static List<HeldMigration> keyByKeyTo(Server target) {
+        return target.deployment().heldMigrations().stream()
+                .filter(held -> held.target == target && !held.atomic)
+                .toList();
+    }
+
+    public List<Integer> slots() {
+        return slots;
+    }
+
+    public Server target() {
+        return target;
+    }
+
+    public void register() {
+        FaultScope scope = FaultScope.ofNodes(ActiveFault.Kind.MIGRATION, List.of(target.name()));
+        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, scope, () -> fault);
+        cluster.heldMigrations().add(this);
+        cluster.addResettable(this);
+    }
+
+    /** Throws unless the migration is active and {@code next} comes after {@code current}. */
+    public <S extends Enum<S>> void checkAdvance(@Nullable S current, S next) {
+        if (!isActive()) {
+            throw new ClusterjarException("The migration has already ended: " + fault.description());
+        }
+        if (current != null && next.compareTo(current) <= 0) {
+            throw new IllegalArgumentException("next=" + next + " must be later than the current step " + current);
+        }
+    }
+
+    /** Unregisters a completed, failed or cancelled migration. */
+    public void release() {
+        active = false;
+        cluster.heldMigrations().remove(this);
+        cluster.removeResettable(this);
+        cleanUp.run();
+        cluster.launcher().ifOpen(() -> cluster.faultRegistry().remove(fault));
+    }
+
+    @Override
+    public void beforeNodesReset() {
+        release();
+    }
+
+    public boolean isActive() {
+        return active && !cluster.isClosed();
+    }
+
+    @Override
+    public String toString() {
+        return (slots.size() == 1 ? "slot " + slots.get(0) : slots.size() + " slots starting at " + slots.get(0))
+                + (atomic ? " migrating atomically to " : " migrating to ")
+                + target.name();
+    }
+}
