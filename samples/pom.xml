@@ -155,6 +155,13 @@
           <groupId>com.github.fppt</groupId>
           <artifactId>jedis-mock</artifactId>
           <version>1.1.17</version>
+          <exclusions>
+            <!-- The samples already have it, in the version that this build manages. -->
+            <exclusion>
+              <groupId>org.slf4j</groupId>
+              <artifactId>slf4j-api</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>com.github.codemonstur</groupId>

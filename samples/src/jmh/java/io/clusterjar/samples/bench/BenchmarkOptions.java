@@ -30,14 +30,16 @@ record BenchmarkOptions(
     static final String USAGE = """
             Usage: java -cp clusterjar-samples.jar io.clusterjar.samples.bench.Benchmarks [OPTION]... [SECTION]...
 
-            Sections (default: all): cold, warm, clock, reshard, sweep, cpu, eval, memory
+            Sections (default: all): cold, warm, clock, reshard, sweep, cpu, eval, memory, throughput, data, jvm, virtual,
+            chronicle
 
-              --baseline JARS       Also measure another clusterjar version, given as a class path of its own jars
+              --baseline JARS       In the sections up to memory, also measure another clusterjar version, given as a
+                                    class path of its own jars
               --baseline-name NAME  The label of that version (default: baseline)
               --write FILE          Replace the text between the markers in FILE with the output
               --quick               Use small workloads, to check the setup
 
-            redis-server-8.8, valkey-server-9.1, redis-cli and redis-benchmark are taken from the PATH.
+            redis-server-8.8, valkey-server-9.1, redis-cli, redis-benchmark and nutcracker are taken from the PATH.
             """;
 
     /** A part of the output. */
@@ -49,7 +51,12 @@ record BenchmarkOptions(
         SWEEP,
         CPU,
         EVAL,
-        MEMORY;
+        MEMORY,
+        THROUGHPUT,
+        DATA,
+        JVM,
+        VIRTUAL,
+        CHRONICLE;
 
         String id() {
             return name().toLowerCase(Locale.ROOT);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The benchmark command. Measures clusterjar beside its peers, and optionally beside another clusterjar version, and
- * prints the figures as Markdown. Every measurement runs in a child process.
+ * prints the figures as Markdown.
  */
 public final class Benchmarks {
     private static final String BEGIN = "<!-- BEGIN Benchmarks -->";
@@ -63,6 +63,11 @@ public final class Benchmarks {
                     case CPU -> new CpuSection(jvms, options.sizes()).writeCommands(report);
                     case EVAL -> new CpuSection(jvms, options.sizes()).writeEval(report);
                     case MEMORY -> new MemorySection(jvms, options.sizes()).write(report);
+                    case THROUGHPUT -> new ThroughputSection(options.sizes()).write(report);
+                    case DATA -> new DataSection(options.sizes()).write(report);
+                    case JVM -> new ScenarioSections(jvms, options.sizes()).writeInProcess(report);
+                    case VIRTUAL -> new ScenarioSections(jvms, options.sizes()).writeVirtualTime(report);
+                    case CHRONICLE -> new ScenarioSections(jvms, options.sizes()).writeChronicle(report);
                 }
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
                 progress.println("Section " + section.id() + " took " + seconds + " s");

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class ChildJvms implements AutoCloseable {
     /** The prefix of a line in which a child reports a figure: {@code figure NAME VALUE}. */
-    static final String FIGURE = "figure ";
+    private static final String FIGURE = "figure ";
 
     // A library is a list of classes, one from each of its jars.
     static final List<String> JEDIS = List.of(
@@ -74,7 +74,7 @@ final class ChildJvms implements AutoCloseable {
      * The outcome of a child that exited normally.
      *
      * @param wallMs the time from launch to exit
-     * @param figures the figures that it reported
+     * @param figures the figures that it reported, in order
      */
     record Outcome(double wallMs, Map<String, Double> figures) {
         double figure(String name) {
@@ -100,16 +100,14 @@ final class ChildJvms implements AutoCloseable {
         return List.copyOf(builds);
     }
 
-    /** Returns the command line that runs a class, with the given system properties. */
-    List<String> command(List<Path> classPath, Map<String, String> properties, Class<?> main, Object... args) {
+    /** Returns the command line that runs a class, with the given JVM flags. */
+    List<String> command(List<Path> classPath, List<String> flags, Class<?> main, Object... args) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Djava.io.tmpdir=" + directory);
-        properties.forEach((name, value) -> command.add("-D" + name + "=" + value));
+        command.addAll(flags);
         command.add("-cp");
-        command.add(concat(classPath, List.of(directory.resolve("classes"))).stream()
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator)));
+        command.add(join(concat(classPath, List.of(directory.resolve("classes")))));
         command.add(main.getName());
         Stream.of(args).map(String::valueOf).forEach(command::add);
         return command;
@@ -117,8 +115,18 @@ final class ChildJvms implements AutoCloseable {
 
     /** Runs a class to completion. Throws {@link IllegalStateException} with its output if it fails. */
     Outcome run(List<Path> classPath, Class<?> main, Object... args) throws IOException, InterruptedException {
+        return run(command(classPath, List.of(), main, args), main);
+    }
+
+    /** Runs a class like {@link #run(List, Class, Object...)}, with JVM flags and this JVM's class path. */
+    Outcome runWithAllLibraries(List<String> flags, Class<?> main, Object... args)
+            throws IOException, InterruptedException {
+        return run(command(ownClassPath(), flags, main, args), main);
+    }
+
+    private Outcome run(List<String> command, Class<?> main) throws IOException, InterruptedException {
         Path log = directory.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder(command(classPath, Map.of(), main, args))
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
@@ -139,8 +147,24 @@ final class ChildJvms implements AutoCloseable {
         }
     }
 
+    /** Reports a figure to the parent. Called in a child. */
+    static void report(String name, double value) {
+        System.out.println(FIGURE + name + " " + value);
+    }
+
+    /** Returns absolute paths, because a child has another working directory. */
+    static List<Path> ownClassPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(entry -> Path.of(entry).toAbsolutePath())
+                .toList();
+    }
+
+    static String join(List<Path> classPath) {
+        return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
     private static Map<String, Double> figures(List<String> lines) {
-        Map<String, Double> figures = new HashMap<>();
+        Map<String, Double> figures = new LinkedHashMap<>();
         for (String line : lines) {
             if (line.startsWith(FIGURE)) {
                 int space = line.lastIndexOf(' ');

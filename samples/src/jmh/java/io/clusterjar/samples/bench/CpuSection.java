@@ -110,12 +110,8 @@ final class CpuSection {
             servers.load(new BulkLoad(sizes.keys(), key -> withKey(workload.request(), key)));
         }
         List<Server> all = servers.all();
-        RedisBenchmark turn = new RedisBenchmark(
-                workload.title(),
-                workload.request(),
-                PIPELINE,
-                workload.requestsPerRound(),
-                List.of("-r", "" + sizes.keys()));
+        RedisBenchmark turn =
+                new RedisBenchmark(PIPELINE, workload.requestsPerRound(), sizes.keys(), workload.request());
         for (Server server : all) {
             warmUp(server, turn);
         }

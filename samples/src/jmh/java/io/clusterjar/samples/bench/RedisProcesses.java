@@ -1,7 +1,6 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.engine.port.net.Address;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -12,11 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import redis.clients.jedis.Jedis;
 
 /**
- * Server processes for comparisons, on loopback and without persistence. Closing kills them and deletes their files.
+ * Server processes for comparisons, on loopback and by default without persistence. Closing kills them and deletes their files.
  */
 final class RedisProcesses implements AutoCloseable {
     private static final long TIMEOUT_NS = 60_000_000_000L;
@@ -29,35 +28,9 @@ final class RedisProcesses implements AutoCloseable {
         directory = Files.createTempDirectory("redis");
     }
 
-    /** Returns true if redis-server, redis-cli and redis-benchmark are on the PATH. */
-    static boolean isInstalled() throws IOException, InterruptedException {
-        for (String tool : List.of("redis-server", "redis-cli", "redis-benchmark")) {
-            try {
-                run(tool, "--version");
-            } catch (IOException e) {
-                System.out.println("without " + tool + " (" + e.getMessage() + ")");
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Starts redis-server with additional options and returns its port. */
-    int start(boolean clustered, String... options) throws IOException, InterruptedException {
-        int port = freePort();
-        Path home = Files.createTempDirectory(directory, "port-" + port + "-"); // a port number may be reused
-        List<String> command = new ArrayList<>(List.of("redis-server", "--port", "" + port, "--bind", "127.0.0.1"));
-        command.addAll(List.of("--save", "", "--appendonly", "no", "--dir", home.toString()));
-        if (clustered) {
-            command.addAll(List.of("--cluster-enabled", "yes"));
-        }
-        command.addAll(List.of(options));
-        processes.add(new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(home.resolve("log").toFile())
-                .start());
-        ports.add(port);
-        return port;
+    /** Connects to a loopback port, with a timeout that allows for operations on large data sets. */
+    static Jedis connect(int port) {
+        return new Jedis("127.0.0.1", port, (int) (TIMEOUT_NS / 1_000_000));
     }
 
     /** Starts the given server binary with additional options and returns its port. */
@@ -75,12 +48,11 @@ final class RedisProcesses implements AutoCloseable {
     int startEmbedded(String... options) throws IOException, InterruptedException {
         int port = freePort();
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(path -> Path.of(path).toAbsolutePath().toString()) // the process has another working directory
-                .collect(Collectors.joining(File.pathSeparator));
+        String classes = ChildJvms.join(ChildJvms.ownClassPath());
         String main = io.clusterjar.samples.Main.class.getName();
         List<String> command =
                 new ArrayList<>(List.of(java, "-cp", classes, main, "serve", "--standalone", "--port", "" + port));
+        command.add("--directory=data");
         command.addAll(List.of(options));
         return start(port, command);
     }
@@ -88,7 +60,7 @@ final class RedisProcesses implements AutoCloseable {
     /** Starts nutcracker with the given configuration, which must listen on {@code port}. */
     void startNutcracker(int port, String yaml) throws IOException {
         Path file = Files.writeString(directory.resolve("nutcracker-" + port + ".yml"), yaml);
-        start(port, List.of("nutcracker", "-c", file.toString(), "-s", "" + freePort()));
+        start(port, List.of("nutcracker", "-c", file.toString(), "-a", "127.0.0.1", "-s", "" + freePort()));
     }
 
     private int start(int port, List<String> command) throws IOException {
@@ -105,7 +77,7 @@ final class RedisProcesses implements AutoCloseable {
     /** Waits until every server replies to {@code PING}. */
     void awaitPongs() throws IOException, InterruptedException {
         for (int port : ports) {
-            awaitReply(port, "+PONG", "PING");
+            awaitReply(port, "+PONG", "*1\r\n$4\r\nPING"); // nutcracker has no inline commands
         }
     }
 
@@ -146,24 +118,6 @@ final class RedisProcesses implements AutoCloseable {
                 .mapToLong(process ->
                         process.info().totalCpuDuration().orElseThrow().toNanos())
                 .sum();
-    }
-
-    /** Returns the proportional set size (PSS) of the processes and their children. */
-    long memoryKb() {
-        return processes.stream()
-                .flatMap(process -> Stream.concat(Stream.of(process.toHandle()), process.descendants()))
-                .mapToLong(process -> memoryKb(process.pid()))
-                .sum();
-    }
-
-    private static long memoryKb(long pid) {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/smaps_rollup"))) {
-            return lines.filter(line -> line.startsWith("Pss:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                    .sum();
-        } catch (IOException | java.io.UncheckedIOException ended) {
-            return 0;
-        }
     }
 
     /** Runs a command to completion and returns its output. */

@@ -1,6 +1,8 @@
 package io.clusterjar.samples.bench;
 
 import java.io.PrintStream;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 
@@ -66,6 +68,14 @@ final class Report {
     static String ratio(double value, double reference) {
         double ratio = value / reference;
         return format(ratio >= 10 ? "%.0f" : ratio >= 0.01 ? "%.2f" : "%.4f", ratio);
+    }
+
+    /** Formats a figure with three significant digits. */
+    static String rounded(double value) {
+        return String.format(
+                Locale.ROOT,
+                value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f",
+                new BigDecimal(value).round(new MathContext(3)));
     }
 
     static String count(int count) {

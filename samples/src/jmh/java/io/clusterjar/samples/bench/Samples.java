@@ -1,6 +1,7 @@
 package io.clusterjar.samples.bench;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The results of a repeated measurement. */
@@ -18,6 +19,10 @@ final class Samples {
 
     double first() {
         return values.get(0);
+    }
+
+    double max() {
+        return Collections.max(values);
     }
 
     double median() {

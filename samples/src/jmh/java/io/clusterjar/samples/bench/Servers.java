@@ -8,9 +8,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import redis.clients.jedis.Jedis;
 
 /** Standalone servers that are measured side by side, each in its own process. Closing stops them. */
 final class Servers implements AutoCloseable {
@@ -79,8 +79,8 @@ final class Servers implements AutoCloseable {
 
         @Override
         public long usedBytes() {
-            try (var jedis = new redis.clients.jedis.Jedis("127.0.0.1", port)) {
-                return Long.parseLong(find(USED_MEMORY, jedis.info("memory")));
+            try (Jedis jedis = RedisProcesses.connect(port)) {
+                return usedMemory(jedis);
             }
         }
 
@@ -106,6 +106,10 @@ final class Servers implements AutoCloseable {
             }
         }
         return best;
+    }
+
+    static long usedMemory(Jedis server) {
+        return Long.parseLong(find(USED_MEMORY, server.info("memory")));
     }
 
     static boolean isReal(Server server) {
@@ -150,16 +154,20 @@ final class Servers implements AutoCloseable {
 
     /** Starts a node that emulates the given server version. */
     void startEmbedded(ChildJvms jvms, Build build, ServerVersion version) throws IOException {
-        start(jvms, build, build.name() + " as `" + version.id() + "`", Map.of(ServerVersion.PROPERTY, version.id()));
+        start(
+                jvms,
+                build,
+                build.name() + " as `" + version.id() + "`",
+                List.of("-D" + ServerVersion.PROPERTY + "=" + version.id()));
     }
 
     /** Starts a node with the build's default server version. */
     void startEmbedded(ChildJvms jvms, Build build) throws IOException {
-        start(jvms, build, build.name(), Map.of());
+        start(jvms, build, build.name(), List.of());
     }
 
-    private void start(ChildJvms jvms, Build build, String name, Map<String, String> properties) throws IOException {
-        Process process = new ProcessBuilder(jvms.command(build.classPath(), properties, ServerScenario.class))
+    private void start(ChildJvms jvms, Build build, String name, List<String> flags) throws IOException {
+        Process process = new ProcessBuilder(jvms.command(build.classPath(), flags, ServerScenario.class))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         BufferedReader output = process.inputReader(StandardCharsets.US_ASCII);

@@ -1,5 +1,7 @@
 package io.clusterjar.samples.bench;
 
+import static io.clusterjar.samples.bench.ChildJvms.report;
+
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
@@ -167,9 +169,5 @@ final class WaitScenarios {
 
     private static Duration processCpu() {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
-    }
-
-    private static void report(String name, double ms) {
-        System.out.println(ChildJvms.FIGURE + name + " " + ms);
     }
 }

@@ -1,0 +1,58 @@
+package io.clusterjar.samples.bench;
+
+import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The sections that have no peer. Each runs a scenario class in a new JVM, and lists the figures that it reports. */
+final class ScenarioSections {
+    private static final List<String> CHRONICLE_FLAGS = List.of(
+            "-Xms512m",
+            "-Xmx512m",
+            "--add-opens=java.base/java.lang=ALL-UNNAMED",
+            "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED",
+            "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+            "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED");
+
+    private final ChildJvms jvms;
+    private final Sizes sizes;
+
+    ScenarioSections(ChildJvms jvms, Sizes sizes) {
+        this.jvms = jvms;
+        this.sizes = sizes;
+    }
+
+    void writeInProcess(Report report) throws IOException, InterruptedException {
+        report.heading("In the test's JVM");
+        report.paragraph("""
+                The initial data are the %s keys of the previous section, as an RDB file. The slowest command is
+                measured in CPU time, while as many keys are added, overwritten and deleted. The control API is polled
+                four times per second, as by the console, while one client sends pipelines of 16 requests.
+                """.formatted(Report.count(sizes.keys())));
+        write(report, List.of(), InProcessScenario.class);
+    }
+
+    void writeVirtualTime(Report report) throws IOException, InterruptedException {
+        report.heading("Virtual time");
+        report.paragraph("Medians after a warm-up, for a 3+3 cluster on one thread.");
+        write(report, List.of(), VirtualTimeScenario.class);
+    }
+
+    void writeChronicle(Report report) throws IOException, InterruptedException {
+        report.heading("Chronicle storage");
+        report.paragraph("""
+                %s values of %d bytes in a heap of 512 MB, with one in-process client and `appendfsync everysec`. The
+                start times are medians in a warm JVM.
+                """.formatted(Report.count(sizes.keys()), ChronicleScenario.VALUE_BYTES));
+        write(report, CHRONICLE_FLAGS, ChronicleScenario.class);
+    }
+
+    private void write(Report report, List<String> flags, Class<?> scenario) throws IOException, InterruptedException {
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("Measurement", "Result")));
+        jvms.runWithAllLibraries(flags, scenario, sizes.rounds(), sizes.keys())
+                .figures()
+                .forEach((title, value) -> rows.add(List.of(title, Report.rounded(value))));
+        report.table(rows);
+    }
+}

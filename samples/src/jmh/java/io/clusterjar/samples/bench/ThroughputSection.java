@@ -1,0 +1,165 @@
+package io.clusterjar.samples.bench;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.Twemproxy;
+import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import redis.clients.jedis.Jedis;
+
+/** Measures requests per second relative to a reference: Redis, nutcracker, or a node without request recording. */
+final class ThroughputSection {
+    private static final int PIPELINE = 16;
+    private static final int WARM_UPS = 3;
+    private static final List<String> TESTS = List.of("set", "get", "incr", "mset", "lpush", "sadd", "hset", "zadd");
+    private static final String LOCK = """
+            redis.call('set', KEYS[1], ARGV[1], 'PX', 30000)
+            if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) else return 0 end""";
+    private static final String TOKEN_BUCKET = """
+            local bucket = redis.call('hmget', KEYS[1], 'tokens', 'at')
+            local now = tonumber(ARGV[1])
+            local tokens = tonumber(bucket[1]) or 100
+            local at = tonumber(bucket[2]) or now
+            tokens = math.min(100, tokens + math.max(0, now - at) * 10)
+            local allowed = 0
+            if tokens >= 1 then tokens = tokens - 1 allowed = 1 end
+            redis.call('hset', KEYS[1], 'tokens', tokens, 'at', now)
+            redis.call('expire', KEYS[1], 60)
+            return {allowed, tokens}""";
+
+    private final Sizes sizes;
+    private final List<List<String>> rows = new ArrayList<>();
+
+    /** The ports of the measured server and of its reference. */
+    private record Pair(int port, int referencePort, String reference) {}
+
+    ThroughputSection(Sizes sizes) {
+        this.sizes = sizes;
+    }
+
+    void write(Report report) throws IOException, InterruptedException {
+        report.heading("Throughput");
+        report.paragraph("""
+                Requests per second of `redis-benchmark -c 50`, relative to the reference. Higher is better. The two
+                servers take turns after a warm-up, and each figure is the median ratio of %d turns.
+                """.formatted(sizes.rounds()));
+        if (!Servers.isInstalled("redis-benchmark", report) || !Servers.isInstalled(Servers.REDIS, report)) {
+            return;
+        }
+        rows.add(List.of("Workload", "Reference", "`-P 1`", "`-P " + PIPELINE + "`"));
+        commands();
+        tls();
+        aof();
+        if (Servers.isInstalled("nutcracker", report)) {
+            proxy();
+        }
+        recording();
+        report.table(rows);
+    }
+
+    private void commands() throws IOException, InterruptedException {
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().start();
+                RedisProcesses redis = new RedisProcesses()) {
+            Pair pair = new Pair(embedded.port(), redis.start(Servers.REDIS), Servers.nameOf(Servers.REDIS));
+            redis.awaitPongs();
+            for (String test : TESTS) {
+                compare("`" + test.toUpperCase(Locale.ROOT) + "`", pair, List.of("-t", test));
+            }
+            compare("`EVALSHA`: acquire and release a lock", pair, script(pair, "lock", LOCK));
+            compare("`EVALSHA`: token bucket", pair, script(pair, "bucket", TOKEN_BUCKET));
+        }
+    }
+
+    /** Loads a script into both servers, and returns the request that runs it. */
+    private static List<String> script(Pair pair, String keyPrefix, String source) {
+        try (Jedis own = RedisProcesses.connect(pair.port());
+                Jedis reference = RedisProcesses.connect(pair.referencePort())) {
+            reference.scriptLoad(source);
+            return List.of("EVALSHA", own.scriptLoad(source), "1", keyPrefix + ":__rand_int__", "1000");
+        }
+    }
+
+    private void tls() throws IOException, InterruptedException {
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder().tls().start();
+                RedisProcesses redis = new RedisProcesses()) {
+            String ca = embedded.tls().caCertificate().toString();
+            String cert = embedded.tls().clientCertificate().toString();
+            String key = embedded.tls().clientKey().toString();
+            int port = RedisProcesses.freePort();
+            redis.start(
+                    Servers.REDIS,
+                    "--tls-port",
+                    "" + port,
+                    "--tls-cert-file",
+                    cert,
+                    "--tls-key-file",
+                    key,
+                    "--tls-ca-cert-file",
+                    ca);
+            redis.awaitPongs();
+            compare(
+                    "`SET` over TLS",
+                    new Pair(embedded.port(), port, Servers.nameOf(Servers.REDIS)),
+                    List.of("--tls", "--cacert", ca, "--cert", cert, "--key", key, "-t", "set"));
+        }
+    }
+
+    private void aof() throws IOException, InterruptedException {
+        try (RedisProcesses servers = new RedisProcesses()) {
+            Pair pair = new Pair(
+                    servers.startEmbedded("--config", "appendonly=yes"),
+                    servers.start(Servers.REDIS, "--appendonly", "yes"),
+                    Servers.nameOf(Servers.REDIS));
+            servers.awaitPongs();
+            compare("`SET` with `appendfsync everysec`", pair, List.of("-t", "set"));
+        }
+    }
+
+    private void proxy() throws IOException, InterruptedException {
+        try (RedisProcesses servers = new RedisProcesses();
+                EmbeddedRedis deployment = EmbeddedRedis.builder().start()) {
+            String pool = "pool:\n  listen: 127.0.0.1:%d\n  redis: true\n  servers:\n"
+                    + "    - 127.0.0.1:" + servers.start(Servers.REDIS) + ":1\n"
+                    + "    - 127.0.0.1:" + servers.start(Servers.REDIS) + ":1\n";
+            servers.awaitPongs();
+            ProxyNode embedded =
+                    deployment.proxy(Twemproxy.config(pool.formatted(0)).asWritten());
+            int port = RedisProcesses.freePort();
+            servers.startNutcracker(port, pool.formatted(port));
+            servers.awaitPongs();
+            compare(
+                    "`SET` through twemproxy to two real servers",
+                    new Pair(embedded.port(), port, "nutcracker"),
+                    List.of("-t", "set"));
+        }
+    }
+
+    private void recording() throws IOException, InterruptedException {
+        try (EmbeddedRedis on = EmbeddedRedis.builder().recordRequests(true).start();
+                EmbeddedRedis off = EmbeddedRedis.builder().start()) {
+            compare(
+                    "`SET` with request recording",
+                    new Pair(on.port(), off.port(), "Recording off"),
+                    List.of("-t", "set"));
+        }
+    }
+
+    private void compare(String title, Pair pair, List<String> arguments) throws IOException, InterruptedException {
+        rows.add(List.of(
+                title,
+                pair.reference(),
+                ratio(pair, new RedisBenchmark(1, sizes.keys() / 50, sizes.keys() / 10, arguments)),
+                ratio(pair, new RedisBenchmark(PIPELINE, sizes.keys() / 10, sizes.keys() / 10, arguments))));
+    }
+
+    private String ratio(Pair pair, RedisBenchmark turn) throws IOException, InterruptedException {
+        Samples ratios = new Samples();
+        for (int i = 0; i < WARM_UPS + sizes.rounds(); i++) {
+            ratios.add(turn.rate(pair.port()) / turn.rate(pair.referencePort()));
+        }
+        return Report.format("%.2f", ratios.medianAfter(WARM_UPS));
+    }
+}
