@@ -1,7 +1,6 @@
 package io.clusterjar.simulation;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.simulation.SeedRun;
 
 /**
  * A run whose deployment has started, but whose faults and workload have not. Intended for test framework integrations.

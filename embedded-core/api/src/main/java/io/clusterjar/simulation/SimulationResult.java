@@ -1,7 +1,5 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.internal.simulation.SeedSweep;
-import io.clusterjar.internal.simulation.TimelineFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -8,7 +8,6 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.check.Scene;
-import io.clusterjar.internal.simulation.ReplayVersion;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Timeline;
-import io.clusterjar.internal.simulation.SimulationSettings;
-import io.clusterjar.internal.simulation.TimelineFiles;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;

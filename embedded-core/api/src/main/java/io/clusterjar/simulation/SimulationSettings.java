@@ -1,15 +1,9 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import io.clusterjar.DeploymentSpec;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.runtime.simthread.SimThread;
-import io.clusterjar.simulation.Probe;
-import io.clusterjar.simulation.Progress;
-import io.clusterjar.simulation.ReplayLine;
-import io.clusterjar.simulation.Seeds;
-import io.clusterjar.simulation.SimulatedThread;
-import io.clusterjar.simulation.Workload;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
 import io.clusterjar.simulation.plan.Topology;
@@ -22,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The configuration of a simulation. Never modified once shared. */
-public final class SimulationSettings implements Cloneable {
+final class SimulationSettings implements Cloneable {
     /** Wraps a thread in its API type, whose constructor is not public. */
     final Function<SimThread, SimulatedThread> threadHandle;
 

@@ -1,4 +1,4 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;

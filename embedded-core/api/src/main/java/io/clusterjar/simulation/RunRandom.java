@@ -1,4 +1,4 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import io.clusterjar.engine.port.time.RandomSource;
 import java.util.random.RandomGenerator;

@@ -1,4 +1,4 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

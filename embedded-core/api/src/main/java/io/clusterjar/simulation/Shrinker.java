@@ -1,10 +1,6 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.simulation.SeedResult;
-import io.clusterjar.simulation.Seeds;
-import io.clusterjar.simulation.Shrunk;
-import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -20,7 +16,7 @@ import java.util.function.Function;
  * Shrinks a failure. Removes faults by delta debugging, then reduces durations, gaps, nodes, load and jitter. A
  * reduction is kept only if the run still fails in the same way.
  */
-public final class Shrinker {
+final class Shrinker {
     /** Durations at or below this value are not halved again. */
     private static final Duration MIN_DURATION = Duration.ofMillis(50);
 

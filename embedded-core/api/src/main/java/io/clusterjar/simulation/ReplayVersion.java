@@ -1,10 +1,9 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
-import io.clusterjar.simulation.ReplayLine;
 import java.util.Optional;
 
 /** Compares the clusterjar version in a replay line with the running one, to explain a replay that differs. */
-public final class ReplayVersion {
+final class ReplayVersion {
     private ReplayVersion() {}
 
     /** Returns the running version, or {@code unreleased} if the classes are not in a jar. */

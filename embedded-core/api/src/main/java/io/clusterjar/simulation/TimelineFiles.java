@@ -1,17 +1,14 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.internal.TimelineReports;
-import io.clusterjar.simulation.ReplayLine;
-import io.clusterjar.simulation.SeedResult;
-import io.clusterjar.simulation.Simulation;
 import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Writes the timelines of failing seeds, named after the calling class, its method and the seed. */
-public final class TimelineFiles {
+final class TimelineFiles {
     private static final int MAX_MARK_CHARS = 300;
 
     private final SimulationSettings settings;

@@ -1,4 +1,4 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
@@ -15,11 +15,6 @@ import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.simulation.plan.PlanExecutor;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.disk.FaultyDisk;
-import io.clusterjar.simulation.ReplayLine;
-import io.clusterjar.simulation.Run;
-import io.clusterjar.simulation.SeedResult;
-import io.clusterjar.simulation.SimulatedThread;
-import io.clusterjar.simulation.Workload;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -39,7 +34,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Executes one run: injects the plan, drives the workload and checks the invariants. */
-public final class SeedRun implements Run, DeploymentListener {
+final class SeedRun implements Run, DeploymentListener {
     /** The invariant name reported when the workload throws. */
     static final String WORKLOAD = "workload";
 

@@ -1,8 +1,7 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.runtime.simthread.SimThreads;
-import io.clusterjar.simulation.SimulatedThread;
 import java.util.ArrayDeque;
 
 /** The simulated threads of one run. They must finish by themselves after the fault phase. */

@@ -1,8 +1,6 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
 import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.simulation.PreparedRun;
-import io.clusterjar.simulation.Workload;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -1,8 +1,5 @@
-package io.clusterjar.internal.simulation;
+package io.clusterjar.simulation;
 
-import io.clusterjar.simulation.Progress;
-import io.clusterjar.simulation.SeedResult;
-import io.clusterjar.simulation.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Distributes seeds to worker threads and collects their results. Thread-safe. */
-public final class SeedSweep {
+final class SeedSweep {
     /** The results of all seeds. */
     public record Totals(long runs, List<SeedResult> failures, Map<String, Long> coverage, Duration simulated) {}
 
