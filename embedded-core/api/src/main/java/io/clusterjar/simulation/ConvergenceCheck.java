@@ -1,11 +1,10 @@
 package io.clusterjar.simulation;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.internal.Internals;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -46,6 +45,7 @@ final class ConvergenceCheck {
 
     private @Nullable String findProblem() {
         RedisDeployment deployment = run.deployment();
+        boolean cluster = Handles.deployment(deployment).topology().isCluster();
         if (!run.unhealedFaults().isEmpty()) {
             return "faults are still being repaired: " + run.unhealedFaults();
         }
@@ -55,13 +55,12 @@ final class ConvergenceCheck {
             }
         }
         if (!deployment.isConverged()) {
-            return (deployment instanceof EmbeddedCluster ? "the nodes do not agree on the slots, or " : "")
-                    + "replicas are behind their masters";
+            return (cluster ? "the nodes do not agree on the slots, or " : "") + "replicas are behind their masters";
         }
         Map<Long, ClusterNode> epochs = new LinkedHashMap<>();
         for (ClusterNode master : deployment.masters()) {
             ClusterNode other = epochs.put(master.configEpoch(), master);
-            if (other != null && deployment instanceof EmbeddedCluster) {
+            if (other != null && cluster) {
                 return other + " and " + master + " both have epoch " + master.configEpoch();
             }
         }
@@ -75,6 +74,6 @@ final class ConvergenceCheck {
     }
 
     private static String fingerprint(ClusterNode node) {
-        return Internals.managedNode(node).fingerprint();
+        return Handles.server(node).managedNode().fingerprint();
     }
 }

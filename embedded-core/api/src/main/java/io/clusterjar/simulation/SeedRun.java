@@ -2,6 +2,7 @@ package io.clusterjar.simulation;
 
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.check.ClusterListener;
 import io.clusterjar.check.History;
 import io.clusterjar.check.Invariant;
@@ -9,7 +10,6 @@ import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.simulation.plan.PlanExecutor;
@@ -78,7 +78,7 @@ final class SeedRun implements Run, DeploymentListener {
         this.plan = plan;
         this.expected = expected;
         this.deployment = deployment;
-        Launcher launcher = Internals.launcher(deployment);
+        Launcher launcher = Handles.deployment(deployment).launcher();
         this.runtime = VirtualTimeRuntime.of(launcher.runtime());
         this.random = new SeededRandom(seed).fork("run");
         this.startNs = runtime.time().nowNs();
@@ -99,8 +99,12 @@ final class SeedRun implements Run, DeploymentListener {
         plan.check(settings.topology());
         RedisDeployment deployment = settings.spec.startStepped(seed);
         try {
-            Internals.launcher(deployment).keepReplayable();
-            Internals.launcher(deployment).runtime().time().skipIdleTime(false); // traces include every heartbeat
+            Handles.deployment(deployment).launcher().keepReplayable();
+            Handles.deployment(deployment)
+                    .launcher()
+                    .runtime()
+                    .time()
+                    .skipIdleTime(false); // traces include every heartbeat
             return new SeedRun(settings, seed, plan, expected, deployment);
         } catch (RuntimeException | Error e) {
             deployment.close();

@@ -1,6 +1,6 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.settings.SystemSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -102,7 +102,7 @@ public final class Seeds {
     }
 
     private static String propertyValue() {
-        return Internals.setting(PROPERTY).orElse("");
+        return Objects.requireNonNullElse(SystemSettings.find(PROPERTY), "");
     }
 
     /** Returns the seeds from {@value #PROPERTY} if it is set, otherwise this object. */

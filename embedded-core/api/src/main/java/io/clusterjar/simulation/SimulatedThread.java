@@ -1,8 +1,8 @@
 package io.clusterjar.simulation;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.runtime.simthread.SimThreads;
@@ -66,7 +66,8 @@ public final class SimulatedThread {
     }
 
     private static SimThreads scheduler(RedisDeployment deployment) {
-        return VirtualTimeRuntime.of(Internals.launcher(deployment).runtime()).threads();
+        return VirtualTimeRuntime.of(Handles.deployment(deployment).launcher().runtime())
+                .threads();
     }
 
     /** Returns the thread's name. */

@@ -3,7 +3,7 @@ package io.clusterjar.simulation;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.simulation.client.SimulatedClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,8 +82,8 @@ public final class WritesBesideNodes implements Workload {
         }
 
         private boolean owns(ClusterNode node, int slot) {
-            return run.deployment() instanceof EmbeddedCluster
-                    ? Internals.managedNode(node).owns(slot)
+            return Handles.deployment(run.deployment()).topology().isCluster()
+                    ? Handles.server(node).managedNode().owns(slot)
                     : node.isMaster();
         }
 
