@@ -116,7 +116,7 @@ public final class JournalEntry {
 
     /** Returns the slot of the first key, or empty if there is no key or the deployment is not a cluster. */
     public OptionalInt slot() {
-        return exchange.slot() < 0 || !(deployment instanceof EmbeddedCluster)
+        return exchange.slot() < 0 || !deployment.internal().topology().isCluster()
                 ? OptionalInt.empty()
                 : OptionalInt.of(exchange.slot());
     }

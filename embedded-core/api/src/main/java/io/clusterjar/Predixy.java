@@ -3,6 +3,8 @@ package io.clusterjar;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.proxy.predixy.PredixyConfig;
 import io.clusterjar.engine.proxy.predixy.PredixyServer;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.runtime.os.ConfigFiles;
 import java.nio.file.Path;
@@ -31,9 +33,9 @@ public final class Predixy extends ProxySpec {
     private static final String LOOPBACK = "127.0.0.1";
 
     /** Creates the configuration for a given deployment. */
-    private final Function<RedisDeployment, PredixyConfig> config;
+    private final Function<Deployment, PredixyConfig> config;
 
-    private Predixy(Function<RedisDeployment, PredixyConfig> config) {
+    private Predixy(Function<Deployment, PredixyConfig> config) {
         this.config = config;
     }
 
@@ -88,23 +90,20 @@ public final class Predixy extends ProxySpec {
         return new Predixy(config.andThen(current -> current.withBind(address)));
     }
 
-    private static PredixyConfig withBackends(RedisDeployment deployment, PredixyConfig file) {
+    private static PredixyConfig withBackends(Deployment deployment, PredixyConfig file) {
         return file.withServers(seeds(deployment), groups(deployment));
     }
 
-    private static List<Address> seeds(RedisDeployment deployment) {
-        List<? extends ServerNode> servers = deployment instanceof EmbeddedSentinel sentinelDeployment
-                ? sentinelDeployment.sentinels()
-                : deployment.nodes();
-        return servers.stream().map(node -> node.managedNode().address()).toList();
+    private static List<Address> seeds(Deployment deployment) {
+        return deployment.topology().seeds().stream()
+                .map(node -> node.managedNode().address())
+                .toList();
     }
 
     /** Returns the addresses of each master and its replicas. */
-    private static List<List<Address>> groups(RedisDeployment deployment) {
+    private static List<List<Address>> groups(Deployment deployment) {
         List<List<Address>> groups = new ArrayList<>();
-        for (ClusterNode master : deployment.internal().topology().mastersForProxies().stream()
-                .map(deployment::nodeHandle)
-                .toList()) {
+        for (Server master : deployment.topology().mastersForProxies()) {
             List<Address> group = new ArrayList<>(List.of(master.managedNode().address()));
             deployment
                     .replicasOf(master)
@@ -114,24 +113,29 @@ public final class Predixy extends ProxySpec {
         return groups;
     }
 
-    private static String defaultConfigText(RedisDeployment deployment) {
+    private static String defaultConfigText(Deployment deployment) {
         StringBuilder out = new StringBuilder();
-        String password = deployment.password().isEmpty() ? "" : "Password " + quoted(deployment.password()) + "\n";
-        if (deployment instanceof EmbeddedCluster) {
+        String password = deployment.launcher().password().isEmpty()
+                ? ""
+                : "Password " + quoted(deployment.launcher().password()) + "\n";
+        if (deployment.topology().isCluster()) {
             out.append("ClusterServerPool {\n").append(password).append("Servers {\n");
             seeds(deployment).forEach(node -> out.append("+ ").append(node).append('\n'));
             return out.append("}\n}\n").toString();
         }
         List<List<Address>> groups = groups(deployment);
-        if (deployment instanceof EmbeddedSentinel sentinelDeployment) {
+        List<Server> sentinels = deployment.topology().sentinels();
+        if (!sentinels.isEmpty()) {
             out.append("SentinelServerPool {\n").append(password).append("Sentinels ");
-            out.append(quoted(sentinelDeployment.sentinelPassword())).append(" {\n");
+            out.append(quoted(
+                            sentinels.get(0).managedNode().definition().config().password()))
+                    .append(" {\n");
             seeds(deployment)
                     .forEach(sentinel -> out.append("+ ").append(sentinel).append('\n'));
             out.append("}\n");
-            sentinelDeployment
-                    .masterNames()
-                    .forEach(name -> out.append("Group ").append(name).append(" {\n}\n"));
+            deployment.topology().masterNames().forEach(name -> out.append("Group ")
+                    .append(name)
+                    .append(" {\n}\n"));
         } else {
             out.append("StandaloneServerPool {\nRefreshMethod fixed\n").append(password);
             for (int i = 0; i < groups.size(); i++) {
@@ -153,7 +157,7 @@ public final class Predixy extends ProxySpec {
     }
 
     @Override
-    NodeDefinition definition(RedisDeployment deployment, String name) {
+    NodeDefinition definition(Deployment deployment, String name) {
         PredixyConfig current = config.apply(deployment);
         return NodeDefinition.ofProxy(
                 name,

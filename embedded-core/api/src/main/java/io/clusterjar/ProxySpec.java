@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.launch.NodeDefinition;
 
 /**
@@ -14,7 +15,7 @@ public abstract sealed class ProxySpec permits Twemproxy, Predixy {
     abstract String namePrefix();
 
     /** Returns the server definition of a proxy in front of {@code deployment}. */
-    abstract NodeDefinition definition(RedisDeployment deployment, String name);
+    abstract NodeDefinition definition(Deployment deployment, String name);
 
     static int checkedPort(int port) {
         if (port < 0 || port > io.clusterjar.engine.port.net.Address.MAX_PORT) {

@@ -162,8 +162,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public ProxyNode proxy(ProxySpec spec) {
         Objects.requireNonNull(spec, "spec");
         checkOpen();
-        return (ProxyNode) handle(internal.callAtSafepoint(
-                () -> internal.serverRegistry().startProxy(spec.namePrefix(), name -> spec.definition(this, name))));
+        return (ProxyNode) handle(internal.callAtSafepoint(() ->
+                internal.serverRegistry().startProxy(spec.namePrefix(), name -> spec.definition(internal, name))));
     }
 
     /**

@@ -3,6 +3,8 @@ package io.clusterjar;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.proxy.twemproxy.NutcrackerFile;
 import io.clusterjar.engine.proxy.twemproxy.PoolConfig;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.TwemproxyFactory;
 import io.clusterjar.runtime.os.ConfigFiles;
@@ -138,13 +140,15 @@ public final class Twemproxy extends ProxySpec {
     }
 
     @Override
-    NodeDefinition definition(RedisDeployment deployment, String name) {
-        List<ClusterNode> masters = deployment.internal().topology().mastersForProxies().stream()
-                .map(deployment::nodeHandle)
-                .toList();
+    NodeDefinition definition(Deployment deployment, String name) {
+        List<Server> masters = deployment.topology().mastersForProxies();
         List<PoolConfig> configured = pools.isEmpty()
                 ? List.of(pool("redis", servers(deployment, masters))
-                        .with("redis_auth", deployment.password().isEmpty() ? null : deployment.password()))
+                        .with(
+                                "redis_auth",
+                                deployment.launcher().password().isEmpty()
+                                        ? null
+                                        : deployment.launcher().password()))
                 : pools;
         List<PoolConfig> all = new ArrayList<>();
         for (PoolConfig pool : configured) {
@@ -164,18 +168,17 @@ public final class Twemproxy extends ProxySpec {
     /**
      * Uses the Sentinel master names as server names, so that key distribution does not depend on which node is master.
      */
-    private static List<String> servers(RedisDeployment deployment, List<ClusterNode> masters) {
-        List<String> names = deployment instanceof EmbeddedSentinel sentinelDeployment
-                ? sentinelDeployment.masterNames()
-                : masters.stream().map(ClusterNode::name).toList();
+    private static List<String> servers(Deployment deployment, List<Server> masters) {
+        List<String> names = deployment.topology().masterNames();
         List<String> servers = new ArrayList<>();
         for (int i = 0; i < masters.size(); i++) {
-            servers.add(masters.get(i).address() + ":1 " + names.get(i));
+            servers.add(masters.get(i).address() + ":1 "
+                    + (names.isEmpty() ? masters.get(i).name() : names.get(i)));
         }
         return servers;
     }
 
-    private static PoolConfig withBackends(List<ClusterNode> masters, PoolConfig pool) {
+    private static PoolConfig withBackends(List<Server> masters, PoolConfig pool) {
         int servers = pool.servers().size();
         if (servers > masters.size()) {
             throw new IllegalArgumentException("pool " + pool.name() + " has " + servers

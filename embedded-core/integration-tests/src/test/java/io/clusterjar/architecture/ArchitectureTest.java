@@ -17,16 +17,20 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.check.ClusterListener;
+import io.clusterjar.check.Scene;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.internal.deployment.DeploymentTopology;
 import io.clusterjar.testing.CoreClasses;
 import io.clusterjar.testing.PublicTypes;
 import io.clusterjar.testing.Repository;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +77,16 @@ class ArchitectureTest {
             "DefaultMessageFault", "Implements a sealed interface",
             "InternalAccess", "Gives Internals access to package-private members");
 
+    /** The packages that still depend on handles. */
+    private static final DescribedPredicate<JavaClass> UNCONVERTED = resideInAnyPackage(
+            INTERNAL,
+            INTERNAL + ".chaos",
+            INTERNAL + ".check",
+            INTERNAL + ".findings",
+            INTERNAL + ".report",
+            INTERNAL + ".simulation.client",
+            INTERNAL + ".simulation.plan");
+
     /** For the lua module, this means that it knows nothing of Redis. */
     @Test
     void shouldDependOnlyOnLowerModules() {
@@ -110,6 +124,33 @@ class ArchitectureTest {
                         .filter(name -> !name.equals("package-info")))
                 .as("package-private types; move them below %s", INTERNAL)
                 .containsExactlyInAnyOrderElementsOf(HIDDEN_TYPES.keySet());
+    }
+
+    /** The handles are thin and call down. {@link HandleTypes} defines which API types internal code may share. */
+    @Test
+    void shouldNotDependOnHandlesInInternalPackages() {
+        Set<JavaClass> handles = HandleTypes.in(CLASSES);
+        assertThat(handles)
+                .extracting(JavaClass::getSimpleName)
+                .contains("RedisDeployment", "Await", "Endpoint", "Scene", "Handles")
+                .doesNotContain("Fault", "SlotRange");
+        noClasses()
+                .that(resideInAPackage(INTERNAL + "..").and(not(UNCONVERTED)))
+                .should()
+                .dependOnClassesThat(DescribedPredicate.describe("are handles", handles::contains))
+                .check(CLASSES);
+    }
+
+    /** Behaviour that depends on the topology belongs in {@code DeploymentTopology}. */
+    @Test
+    void shouldNotTestForTheKindOfDeployment() {
+        assertThat(CLASSES.stream()
+                        .filter(not(UNCONVERTED))
+                        .filter(type -> !type.isEquivalentTo(Scene.class)) // its typed accessors are checked casts
+                        .flatMap(type -> type.getInstanceofChecks().stream())
+                        .filter(check -> check.getRawType().isAssignableTo(RedisDeployment.class)
+                                || check.getRawType().isAssignableTo(DeploymentTopology.class)))
+                .isEmpty();
     }
 
     @Test

@@ -34,6 +34,11 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
         return List.of();
     }
 
+    /** Returns the servers from which a client discovers the masters. */
+    public List<Server> seeds() {
+        return sentinels().isEmpty() ? nodes() : sentinels();
+    }
+
     /** Returns the names of the masters that sentinels monitor, if any. */
     public List<String> masterNames() {
         return List.of();

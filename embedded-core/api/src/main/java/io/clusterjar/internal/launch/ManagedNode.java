@@ -293,7 +293,7 @@ public final class ManagedNode {
         return moved;
     }
 
-    NodeDefinition definition() {
+    public NodeDefinition definition() {
         return definition;
     }
 
