@@ -4,7 +4,7 @@ import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.intercept.JournalText;
 import io.clusterjar.engine.intercept.ReplyFormatter;
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.internal.deployment.RedirectTarget;
+import io.clusterjar.internal.client.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -161,10 +161,10 @@ public final class JournalEntry {
 
     /** Returns the target of the redirect, or empty if there is none or it is outside the deployment. */
     public Optional<ClusterNode> redirectedTo() {
-        if (!isRedirect()) {
+        Redirect redirect = isError() ? Redirect.parse(reply()) : null;
+        if (redirect == null) {
             return Optional.empty();
         }
-        RedirectTarget redirect = RedirectTarget.of(reply());
         return deployment.nodes().stream()
                 .filter(node -> redirect.pointsTo(node.address())
                         || deployment.internal().views().isViewAddress(node.server(), redirect))

@@ -29,6 +29,11 @@ public record Redirect(boolean ask, int slot, String host, int port) {
                 : null;
     }
 
+    /** Returns true if the target is {@code address}, by the rules of {@link #pointsTo(String, int, String)}. */
+    public boolean pointsTo(String address) {
+        return pointsTo(host, port, address);
+    }
+
     /**
      * Returns true if a host and port from a reply mean {@code address}, which is {@code host:port}. Unless the host is
      * an IP address, only the port is compared, because the nodes of a deployment share one loopback address.

@@ -2,6 +2,7 @@ package io.clusterjar.internal.deployment;
 
 import io.clusterjar.NodeState;
 import io.clusterjar.engine.client.InProcessStream;
+import io.clusterjar.internal.client.Redirect;
 import io.clusterjar.runtime.ViewPorts;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class ClientViews implements Resettable {
     }
 
     /** Returns whether the redirect points to the address of {@code node} in any view. */
-    public boolean isViewAddress(Server node, RedirectTarget redirect) {
+    public boolean isViewAddress(Server node, Redirect redirect) {
         return deployment.launcher().query(() -> views.values().stream()
                 .anyMatch(view -> redirect.pointsTo(
                         view.ports.addressOf(node.managedNode().address()).toString())));

@@ -61,6 +61,11 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
                 .orElseGet(() -> deployment.node(0));
     }
 
+    /** Returns the master that the sentinels or the primary endpoint lead clients to, if any. */
+    public Optional<Server> advertisedMaster() {
+        return Optional.empty();
+    }
+
     /** Returns the backends for a proxy, one per shard. */
     public abstract List<Server> mastersForProxies();
 

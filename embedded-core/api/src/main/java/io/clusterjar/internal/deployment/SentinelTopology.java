@@ -2,6 +2,7 @@ package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ClusterjarException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Named masters with their replicas, and the sentinels that monitor them. */
@@ -23,6 +24,11 @@ public final class SentinelTopology extends DeploymentTopology {
     @Override
     public List<String> masterNames() {
         return names;
+    }
+
+    @Override
+    public Optional<Server> advertisedMaster() {
+        return deployment.findMasterOfSlot(0);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.internal.launch.StandaloneLayout;
 import io.clusterjar.internal.managed.ControlPlane;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Independent masters with their replicas. Only a control plane, if there is one, promotes a replica. */
@@ -20,6 +21,15 @@ public final class StandaloneTopology extends DeploymentTopology {
         return nodes().stream()
                 .filter(node -> node.managedNode().startsAsMaster())
                 .toList();
+    }
+
+    @Override
+    public Optional<Server> advertisedMaster() {
+        return deployment.stableEndpoints().stream()
+                .filter(endpoint -> endpoint.name().equals(ControlPlane.PRIMARY))
+                .flatMap(endpoint -> deployment.queryEvenIfClosed(endpoint.floating()::targets).stream())
+                .flatMap(address -> deployment.serverRegistry().nodeAt(address).stream())
+                .findFirst();
     }
 
     @Override

@@ -3,17 +3,19 @@ package io.clusterjar.simulation.client;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.check.History;
 import io.clusterjar.engine.client.EvalArgs;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.simulation.client.ClientSession;
+import io.clusterjar.internal.simulation.client.PendingCommand;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.simthread.Signal;
 import io.clusterjar.runtime.simthread.VirtualClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -62,15 +64,22 @@ public final class SimulatedClient {
     private final VirtualClient process;
     private final ClientView view;
     private final ClientSession session;
+    private final HistoryWriter history;
     private @Nullable ClusterNode neighbour;
 
     private SimulatedClient(RedisDeployment deployment, String name) {
         this.deployment = deployment;
         this.view = deployment.clientView(name);
-        this.process =
-                VirtualTimeRuntime.of(Internals.launcher(deployment).runtime()).client(name);
+        this.process = VirtualTimeRuntime.of(
+                        Handles.deployment(deployment).launcher().runtime())
+                .client(name);
+        this.history = new HistoryWriter(deployment, name);
         this.session = new ClientSession(
-                deployment, process, DEFAULT_TIMEOUT, NotReachedException::new, UnknownOutcomeException::new);
+                Handles.deployment(deployment),
+                process,
+                DEFAULT_TIMEOUT,
+                NotReachedException::new,
+                UnknownOutcomeException::new);
     }
 
     /**
@@ -149,7 +158,7 @@ public final class SimulatedClient {
      * use them on recorded keys, because checkers would reach wrong verdicts.
      */
     public SimulatedClient recordIn(History history) {
-        session.recordIn(history);
+        this.history.setHistory(history);
         return this;
     }
 
@@ -177,12 +186,18 @@ public final class SimulatedClient {
      * it with {@link #await}: its own {@code get} and {@code join} would stall the simulation.
      */
     public CompletableFuture<@Nullable Object> executeAsync(String... words) {
-        return session.send(null, words);
+        return send(null, words);
     }
 
     /** Sends a command like {@link #executeAsync(String...)}, but tries {@code first} regardless of the key. */
     public CompletableFuture<@Nullable Object> executeAsync(ClusterNode first, String... words) {
-        return session.send(new Address(first.host(), first.port()), words);
+        return send(new Address(first.host(), first.port()), words);
+    }
+
+    private CompletableFuture<@Nullable Object> send(@Nullable Address first, String... words) {
+        PendingCommand command = session.prepare(first, words);
+        history.track(command, words);
+        return command.start(session.timeout());
     }
 
     /**
@@ -244,7 +259,7 @@ public final class SimulatedClient {
 
     /** Executes {@code SMEMBERS} and returns the members. */
     public List<String> smembers(String key) {
-        return ClientSession.toStrings(execute("SMEMBERS", key));
+        return toStrings(execute("SMEMBERS", key));
     }
 
     /** Executes {@code RPUSH} and returns the new length. */
@@ -254,7 +269,7 @@ public final class SimulatedClient {
 
     /** Executes {@code LRANGE key 0 -1} and returns the elements. */
     public List<String> elements(String key) {
-        return ClientSession.toStrings(execute("LRANGE", key, "0", "-1"));
+        return toStrings(execute("LRANGE", key, "0", "-1"));
     }
 
     /** Executes {@code EVAL} on the node that serves the first key, and returns the reply like {@link #execute}. */
@@ -273,6 +288,14 @@ public final class SimulatedClient {
             throw new IllegalStateException(name() + " cannot wait for WAIT" + CANNOT_BLOCK_HINT);
         }
         return (Long) Objects.requireNonNull(await(session.sendWait(key, replicas, limit)));
+    }
+
+    static List<String> toStrings(@Nullable Object reply) {
+        List<String> strings = new ArrayList<>();
+        if (reply instanceof Iterable<?> elements) {
+            elements.forEach(element -> strings.add(String.valueOf(element)));
+        }
+        return strings;
     }
 
     private long executeForLong(String... args) {

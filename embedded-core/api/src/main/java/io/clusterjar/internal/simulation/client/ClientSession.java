@@ -1,7 +1,5 @@
 package io.clusterjar.internal.simulation.client;
 
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.check.History;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.client.RespLink;
 import io.clusterjar.engine.port.net.Address;
@@ -10,8 +8,9 @@ import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.RespProtocolException;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.client.SlotMap;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.RequestClassifier;
@@ -22,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -38,10 +36,9 @@ public final class ClientSession {
 
     final Function<String, UnknownOutcomeException> unknownOutcome;
 
-    private final RedisDeployment deployment;
+    private final Deployment deployment;
     private final VirtualClient process;
     private final ClientTopology topology;
-    private final HistoryWriter writer;
     private final Map<Address, RespLink> links = new LinkedHashMap<>();
     /** The nodes that have received a write over the current connection. */
     private final Set<Address> written = new LinkedHashSet<>();
@@ -51,7 +48,7 @@ public final class ClientSession {
     private Duration timeout;
 
     public ClientSession(
-            RedisDeployment deployment,
+            Deployment deployment,
             VirtualClient process,
             Duration timeout,
             Function<String, NotReachedException> notReached,
@@ -61,7 +58,6 @@ public final class ClientSession {
         this.timeout = timeout;
         this.notReached = notReached;
         this.unknownOutcome = unknownOutcome;
-        this.writer = new HistoryWriter(deployment, process.name());
         this.topology = new ClientTopology(deployment);
     }
 
@@ -77,12 +73,8 @@ public final class ClientSession {
         timeout = limit;
     }
 
-    public void recordIn(History history) {
-        writer.setHistory(history);
-    }
-
-    /** @param first the node to try first, or null for the owner of the key */
-    public CompletableFuture<@Nullable Object> send(@Nullable Address first, String... args) {
+    /** Creates a command that starts at {@code first}, or else at the owner of its key. */
+    public PendingCommand prepare(@Nullable Address first, String... args) {
         byte[][] bytes = RequestArgs.utf8(args);
         PendingCommand command = new PendingCommand(this, topology.route(slotOf(bytes), first), bytes);
         command.addListener((value, failure) -> {
@@ -90,9 +82,7 @@ public final class ClientSession {
                 written.add(command.target());
             }
         });
-        writer.track(command, args);
-        command.start(timeout);
-        return command.future();
+        return command;
     }
 
     /** Sends {@code WAIT} to the owner of a key. */
@@ -108,8 +98,7 @@ public final class ClientSession {
                 Bytes.utf8("WAIT"),
                 Bytes.utf8(Integer.toString(replicas)),
                 Bytes.utf8(Long.toString(limit.toMillis())));
-        wait.start(timeout.plus(limit));
-        return wait.future();
+        return wait.start(timeout.plus(limit));
     }
 
     public void disconnect() {
@@ -131,7 +120,7 @@ public final class ClientSession {
     /** Looks up a request in the nodes' command table. Returns null if no node has been available yet. */
     private @Nullable RequestClassifier classify(byte[]... args) {
         if (classifier == null) {
-            classifier = Internals.launcher(deployment).nodes().stream()
+            classifier = deployment.launcher().nodes().stream()
                     .filter(node ->
                             node.kind() != NodeDefinition.Kind.SENTINEL && node.state() != ManagedNode.State.DOWN)
                     .findFirst()
@@ -142,14 +131,6 @@ public final class ClientSession {
             classifier.classify(args);
         }
         return classifier;
-    }
-
-    public static List<String> toStrings(@Nullable Object reply) {
-        List<String> strings = new ArrayList<>();
-        if (reply instanceof Iterable<?> elements) {
-            elements.forEach(element -> strings.add(String.valueOf(element)));
-        }
-        return strings;
     }
 
     Timers.Timer after(long delayMs, Runnable task) {
@@ -187,8 +168,9 @@ public final class ClientSession {
             link = new RespLink(handler -> process.connect(address, handler), new LinkOwner(address))
                     .connectWithin(process.timers(), connectMs);
             links.put(address, link);
-            if (!deployment.password().isEmpty()) {
-                link.submit(new AuthRequest(deployment.username(), deployment.password()));
+            String password = deployment.launcher().password();
+            if (!password.isEmpty()) {
+                link.submit(new AuthRequest(ImportedSettings.username(deployment.launcher()), password));
             }
         }
         return link;

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * A command in flight. It follows redirects and tries other nodes until it gets a reply or times out. It is retried
  * only when it was certainly not executed.
  */
-final class PendingCommand implements RespLink.Request {
+public final class PendingCommand implements RespLink.Request {
     /** The timeout of the command limits its retries. */
     static final Route.Policy POLICY = new Route.Policy(16, Integer.MAX_VALUE, true);
 
     private static final byte[] ASKING = {'A', 'S', 'K', 'I', 'N', 'G'};
 
     /** A listener that is notified before the command's future completes. */
-    interface CompletionListener {
+    public interface CompletionListener {
         /** Called with the command's value or failure. */
         void onComplete(@Nullable Object value, @Nullable RuntimeException failure);
     }
@@ -51,23 +51,21 @@ final class PendingCommand implements RespLink.Request {
         this.route = route;
     }
 
-    CompletableFuture<@Nullable Object> future() {
-        return future;
-    }
-
     /** Returns the node that replied or was tried last. */
-    Address target() {
+    public Address target() {
         return route.node();
     }
 
-    void addListener(CompletionListener listener) {
+    public void addListener(CompletionListener listener) {
         listeners.add(listener);
     }
 
-    void start(Duration timeout) {
+    /** Sends the command, and returns its result. */
+    public CompletableFuture<@Nullable Object> start(Duration timeout) {
         timeoutMs = timeout.toMillis();
         deadline = client.after(timeoutMs, this::onDeadline);
         send();
+        return future;
     }
 
     private void send() {

@@ -1,4 +1,4 @@
-/** Routing, retries and history recording for {@link io.clusterjar.simulation.client.SimulatedClient}. */
+/** The connections and commands of a client on the virtual network. */
 @NullMarked
 package io.clusterjar.internal.simulation.client;
 

@@ -1,18 +1,19 @@
-package io.clusterjar.internal.simulation.client;
+package io.clusterjar.simulation.client;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.TimelineClient;
+import io.clusterjar.access.Handles;
 import io.clusterjar.check.History;
 import io.clusterjar.check.Kind;
 import io.clusterjar.check.Receipt;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.simulation.client.UnknownOutcomeException;
+import io.clusterjar.internal.simulation.client.PendingCommand;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Records one client's commands in the timeline, and those that checkers support in a history. */
@@ -86,7 +87,7 @@ final class HistoryWriter {
 
     private void recordSuccess(History.Pending pending, Kind kind, @Nullable Object value, Address server) {
         switch (kind) {
-            case MEMBERS, ELEMENTS -> pending.ok(ClientSession.toStrings(value));
+            case MEMBERS, ELEMENTS -> pending.ok(SimulatedClient.toStrings(value));
             case READ, COUNT -> pending.ok((String) value);
             case WRITE, DELETE, ADD -> recordWithReceipt(pending, null, server);
             case INCREMENT, APPEND -> recordWithReceipt(pending, String.valueOf(value), server);
@@ -95,19 +96,17 @@ final class HistoryWriter {
 
     /** Records the node's offset at the time of the reply, which is an upper bound for the offset of the write. */
     private void recordWithReceipt(History.Pending pending, @Nullable String value, Address server) {
-        for (ClusterNode node : deployment.nodes()) {
-            if (node.port() == server.port() && node.host().equals(server.host())) {
-                pending.ok(value, Receipt.of(node));
-                return;
-            }
-        }
-        for (ClusterNode node : deployment.nodes()) {
-            if (Internals.managedNode(node).wasAt(server)) { // it has moved while the reply was in transit
-                pending.ok(value, Receipt.of(node));
-                return;
-            }
-        }
-        pending.ok(value);
+        List<ClusterNode> nodes = deployment.nodes();
+        Stream.concat(
+                        nodes.stream()
+                                .filter(node ->
+                                        Handles.server(node).clientAddress().equals(server)),
+                        // The node can have moved while the reply was in transit.
+                        nodes.stream()
+                                .filter(node ->
+                                        Handles.server(node).managedNode().wasAt(server)))
+                .findFirst()
+                .ifPresentOrElse(node -> pending.ok(value, Receipt.of(node)), () -> pending.ok(value));
     }
 
     private static @Nullable Invocation parse(String... args) {
