@@ -78,7 +78,8 @@ public final class Await {
     }
 
     /**
-     * Returns the conditions on the master of a key's slot. With Sentinel, {@code key} is the name of a master.
+     * Returns the conditions on the master of a key's slot. With Sentinel, use {@link #masterNamed}; this method
+     * then treats {@code key} as a master name.
      *
      * @throws ClusterjarException if the deployment has several standalone masters, so that the key is ambiguous
      */
@@ -154,7 +155,7 @@ public final class Await {
 
     /**
      * Waits until a condition is true. The nodes keep running, so the condition may use a real client. To read several
-     * values consistently, use {@link RedisDeployment#atOneMoment}.
+     * values consistently, use {@link RedisDeployment#queryAtomically}.
      *
      * <pre>{@code
      * cluster.await().fastForward().until("the cart is back", () -> "book".equals(jedis.get("cart:42")));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * try (var redis = EmbeddedSentinel.builder().masters("mymaster", "orders").replicas(2).start()) {
  *     ClusterNode old = redis.masterNamed("mymaster");
  *     old.crash();
- *     redis.await().fastForward().masterOf("mymaster").isNot(old);
+ *     redis.await().fastForward().masterNamed("mymaster").isNot(old);
  * }
  * }</pre>
  *

@@ -293,15 +293,26 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * Evaluates a query atomically. All nodes are suspended until it returns.
      *
      * <pre>{@code
-     * boolean two = cluster.atOneMoment(() -> a.isMaster() && b.isMaster());
+     * boolean two = cluster.queryAtomically(() -> a.isMaster() && b.isMaster());
      * }</pre>
      *
-     * @param question a query that uses the methods of nodes and the deployment; it must not block or use a client,
+     * @param query a query that uses the methods of nodes and the deployment; it must not block or use a client,
      *     which would never receive a reply
+     * @since 0.2.0
      */
+    public <T extends @Nullable Object> T queryAtomically(Supplier<T> query) {
+        Objects.requireNonNull(query, "query");
+        return query(query);
+    }
+
+    /**
+     * Same as {@link #queryAtomically}.
+     *
+     * @deprecated Use {@link #queryAtomically}.
+     */
+    @Deprecated(since = "0.2.0")
     public <T extends @Nullable Object> T atOneMoment(Supplier<T> question) {
-        Objects.requireNonNull(question, "question");
-        return query(question);
+        return queryAtomically(Objects.requireNonNull(question, "question"));
     }
 
     /** Returns the network, for injecting network faults. */

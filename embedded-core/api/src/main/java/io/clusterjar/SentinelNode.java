@@ -39,11 +39,22 @@ public final class SentinelNode extends ServerNode {
      * monitor that name, or reports a node outside this deployment.
      *
      * @param master the master name
+     * @since 0.2.0
      */
-    public Optional<ClusterNode> masterOf(String master) {
+    public Optional<ClusterNode> masterNamed(String master) {
         return server().sentinel()
                 .masterNamed(Objects.requireNonNull(master, "master"))
                 .map(deployment()::nodeHandle);
+    }
+
+    /**
+     * Same as {@link #masterNamed}.
+     *
+     * @deprecated Use {@link #masterNamed}.
+     */
+    @Deprecated(since = "0.2.0")
+    public Optional<ClusterNode> masterOf(String master) {
+        return masterNamed(master);
     }
 
     /** Returns the configuration epoch of a master, or 0 if the sentinel is down or does not monitor it. */
@@ -58,7 +69,7 @@ public final class SentinelNode extends ServerNode {
 
     /**
      * Returns true if this sentinel marks the node as objectively down (ODOWN). During a failover this is still the old
-     * master, while {@link #masterOf} already returns the promoted replica.
+     * master, while {@link #masterNamed} already returns the promoted replica.
      *
      * @since 0.2.0
      */

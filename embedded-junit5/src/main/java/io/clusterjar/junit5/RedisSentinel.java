@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  *     @Test
  *     void survivesFailover(EmbeddedSentinel redis, @Master("mymaster") ClusterNode master, UnifiedJedis jedis) {
  *         master.crash();
- *         redis.await().fastForward().masterOf("mymaster").isNot(master);
+ *         redis.await().fastForward().masterNamed("mymaster").isNot(master);
  *         jedis.set("order:1", "book");
  *     }
  * }

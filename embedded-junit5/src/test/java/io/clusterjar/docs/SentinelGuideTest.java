@@ -25,7 +25,7 @@ class SentinelGuideTest {
                 .start()) {
             ClusterNode old = redis.masterNamed("mymaster");
             old.crash();
-            redis.await().fastForward().masterOf("mymaster").isNot(old);
+            redis.await().fastForward().masterNamed("mymaster").isNot(old);
             assertNotEquals(old, redis.masterNamed("mymaster"));
         }
     }
@@ -58,7 +58,7 @@ class SentinelGuideTest {
             SentinelNode second = redis.sentinel(1);
             redis.await()
                     .fastForward()
-                    .until("promotion", () -> second.masterOf("mymaster").orElseThrow() == next);
+                    .until("promotion", () -> second.masterNamed("mymaster").orElseThrow() == next);
             redis.clock().advance(Duration.ofSeconds(1));
             second.execute("SENTINEL", "FAILOVER", "mymaster"); // back to the old master
             redis.await().fastForward().until("no master", () -> redis.masters().isEmpty());

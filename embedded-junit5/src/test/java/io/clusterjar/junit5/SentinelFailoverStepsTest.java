@@ -79,7 +79,7 @@ class SentinelFailoverStepsTest {
             redis.clock().freeze();
             master.crash();
             var skipped = client.connectSentinelAsync(io.lettuce.core.codec.StringCodec.UTF8, uri);
-            redis.await().fastForward().masterOf(NAME).isNot(master);
+            redis.await().fastForward().masterNamed(NAME).isNot(master);
             var later = client.connectSentinelAsync(io.lettuce.core.codec.StringCodec.UTF8, uri);
 
             assertThat(later.join().sync().ping()).isEqualTo("PONG");
@@ -118,7 +118,7 @@ class SentinelFailoverStepsTest {
         other.crash();
         assertThat(successor.resolve(master.port())).isEqualTo(master.port());
 
-        ClusterNode next = redis.await().fastForward().masterOf(NAME).isNot(master);
+        ClusterNode next = redis.await().fastForward().masterNamed(NAME).isNot(master);
         assertThat(successor.resolve(master.port())).isEqualTo(next.port());
         assertThat(successor.resolve(other.port())).isEqualTo(other.port());
 
@@ -157,7 +157,7 @@ class SentinelFailoverStepsTest {
                 };
         assertThat(redis.clock().advanceUntil(reached, Duration.ofMinutes(10))).isTrue();
         refresh.run();
-        redis.await().fastForward().masterOf(NAME).isNot(master);
+        redis.await().fastForward().masterNamed(NAME).isNot(master);
     }
 
     private BooleanSupplier any(Predicate<SentinelNode> condition) {

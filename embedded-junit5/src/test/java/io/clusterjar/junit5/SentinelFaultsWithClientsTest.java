@@ -70,7 +70,7 @@ class SentinelFaultsWithClientsTest {
                 .filter(server -> !server.equals(master))
                 .toList();
         Fault split = redis.network().partition(List.of(master), others);
-        ClusterNode next = redis.await().fastForward().masterOf("mymaster").isNot(master);
+        ClusterNode next = redis.await().fastForward().masterNamed("mymaster").isNot(master);
         redis.clock().advance(Duration.ofSeconds(11)); // min-replicas-max-lag is 10
 
         assertThat(master.isMaster()).isTrue();
@@ -96,13 +96,13 @@ class SentinelFaultsWithClientsTest {
         master.crash();
         redis.clock().advance(Duration.ofSeconds(60));
 
-        assertThat(redis.sentinels().get(0).masterOf("mymaster")).contains(master);
+        assertThat(redis.sentinels().get(0).masterNamed("mymaster")).contains(master);
         clients.values().parallelStream() // each client waits for its timeouts
                 .forEach(client ->
                         assertThatThrownBy(() -> client.accept("lost")).isNotNull());
 
         lost.forEach(Fault::close);
-        redis.await().fastForward().masterOf("mymaster").isNot(master);
+        redis.await().fastForward().masterNamed("mymaster").isNot(master);
         allWrite("after");
     }
 
@@ -132,9 +132,9 @@ class SentinelFaultsWithClientsTest {
         redis.clock().advance(Duration.ofSeconds(20));
         assertThat(redis.sentinels())
                 .allMatch(sentinel ->
-                        sentinel.masterOf("mymaster").filter(master::equals).isPresent());
+                        sentinel.masterNamed("mymaster").filter(master::equals).isPresent());
 
-        redis.await().fastForward().masterOf("mymaster").isNot(master);
+        redis.await().fastForward().masterNamed("mymaster").isNot(master);
         allWrite("after");
     }
 }

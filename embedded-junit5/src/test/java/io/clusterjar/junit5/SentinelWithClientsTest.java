@@ -49,7 +49,7 @@ class SentinelWithClientsTest {
     @Test
     void shouldInjectSentinelsByName(EmbeddedSentinel redis, @Node("sentinel-1") SentinelNode sentinel) {
         assertThat(redis.sentinels()).hasSize(3).startsWith(sentinel);
-        assertThat(sentinel.masterOf("orders")).contains(redis.masterNamed("orders"));
+        assertThat(sentinel.masterNamed("orders")).contains(redis.masterNamed("orders"));
     }
 
     @Test
@@ -77,7 +77,7 @@ class SentinelWithClientsTest {
     private static void failOver(EmbeddedSentinel redis, ClusterNode old) {
         redis.await().replicated();
         old.crash();
-        redis.await().fastForward().masterOf("orders").isNot(old);
+        redis.await().fastForward().masterNamed("orders").isNot(old);
     }
 
     /** Commands fail while a client still holds the connection to the dead master. */

@@ -22,9 +22,9 @@ import java.lang.annotation.Target;
  *
  *     @Test
  *     void takesOrdersWhenTheMasterDies() {
- *         ClusterNode old = deployment.masterOf("mymaster");
+ *         ClusterNode old = deployment.masterNamed("mymaster");
  *         old.crash();
- *         deployment.await().fastForward().masterOf("mymaster").isNot(old);
+ *         deployment.await().fastForward().masterNamed("mymaster").isNot(old);
  *         deployment.await().untilAsserted(() -> redis.opsForValue().set("order:1", "book"));
  *     }
  * }

@@ -151,7 +151,7 @@ class ConnectionResetTest {
             redis.opsForValue().set(KEY, "book");
 
             master.crash();
-            deployment.await().fastForward().masterOf("mymaster").isNot(master);
+            deployment.await().fastForward().masterNamed("mymaster").isNot(master);
         }
     }
 }

@@ -82,7 +82,7 @@ class GentleFailoverTest {
             deployment.await().replicated();
             deployment.clock().freeze();
             master.crash();
-            deployment.await().fastForward().masterOf("mymaster").isNot(master);
+            deployment.await().fastForward().masterNamed("mymaster").isNot(master);
 
             assertThat(redis.opsForValue().get(KEY)).isEqualTo("book");
         }

@@ -58,7 +58,8 @@ class SentinelTest {
         ClusterNode old = deployment.masterNamed("orders");
 
         old.crash();
-        ClusterNode next = deployment.await().fastForward().masterOf("orders").isNot(old);
+        ClusterNode next =
+                deployment.await().fastForward().masterNamed("orders").isNot(old);
         deployment.await().untilAsserted(() -> redis.opsForValue().append("order:1", " and pen"));
 
         assertThat(next.execute("GET", "order:1").toString()).startsWith("book and pen");
@@ -80,7 +81,8 @@ class SentinelTest {
         deployment.clock().advance(Duration.ofSeconds(60));
         assertThatThrownBy(() -> redis.opsForValue().set("order:2", "lost")).isInstanceOf(DataAccessException.class);
         lost.forEach(SentinelNode::restart);
-        ClusterNode next = deployment.await().fastForward().masterOf("orders").isNot(master);
+        ClusterNode next =
+                deployment.await().fastForward().masterNamed("orders").isNot(master);
         write("after a majority was lost");
         master.restart();
         deployment.await().fastForward().converged();
@@ -89,7 +91,7 @@ class SentinelTest {
         deployment.clock().advance(Duration.ofSeconds(1));
         assertThat(deployment.sentinels()).allMatch(SentinelNode::isTilted);
         next.crash();
-        deployment.await().fastForward().masterOf("orders").isNot(next);
+        deployment.await().fastForward().masterNamed("orders").isNot(next);
         write("after a wrong clock");
     }
 

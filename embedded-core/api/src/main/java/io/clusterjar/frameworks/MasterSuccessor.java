@@ -32,14 +32,14 @@ public final class MasterSuccessor {
         this.deployment = deployment;
         this.masterName = masterName;
         this.view = view;
-        deployment.atOneMoment(() -> hasSentinel() && members.addAll(deployment.replicasOf(namedMaster())));
+        deployment.queryAtomically(() -> hasSentinel() && members.addAll(deployment.replicasOf(namedMaster())));
     }
 
     /** Returns the port of the current master if {@code port} is that of an unreachable one, else {@code port}. */
     public int resolve(int port) {
         for (ClusterNode node : members) {
             if (portOf(node) == port && !Internals.isReachable(node, view)) {
-                return deployment.atOneMoment(() -> node.isMaster() && isMasterUp() ? masterPort() : port);
+                return deployment.queryAtomically(() -> node.isMaster() && isMasterUp() ? masterPort() : port);
             }
         }
         return port;
@@ -47,7 +47,7 @@ public final class MasterSuccessor {
 
     /** Returns true if the newest configuration of the sentinels names a master that the client can reach. */
     public boolean isMasterUp() {
-        return deployment.atOneMoment(() -> hasSentinel() && Internals.isReachable(namedMaster(), view));
+        return deployment.queryAtomically(() -> hasSentinel() && Internals.isReachable(namedMaster(), view));
     }
 
     private int masterPort() {
@@ -61,7 +61,7 @@ public final class MasterSuccessor {
     private boolean hasSentinel() {
         return deployment.sentinels().stream()
                 .anyMatch(sentinel ->
-                        sentinel.isRunning() && sentinel.masterOf(masterName).isPresent());
+                        sentinel.isRunning() && sentinel.masterNamed(masterName).isPresent());
     }
 
     private ClusterNode namedMaster() {

@@ -53,6 +53,9 @@ class RenamedMethodsTest {
     void shouldFindASentinelMasterByEitherMethod() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().start()) {
             ClusterNode old = redis.masterOf("mymaster");
+            assertThat(redis.atOneMoment(() -> redis.sentinel(0).masterOf("mymaster")))
+                    .containsSame(old);
+            assertThat(redis.await().masterOf("mymaster").isKnown()).isSameAs(old);
             old.crash();
 
             redis.await().fastForward().masterNamed("mymaster").isNot(old);

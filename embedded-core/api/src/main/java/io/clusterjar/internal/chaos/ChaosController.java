@@ -42,7 +42,7 @@ public final class ChaosController {
         Internals.checkOpen(deployment);
         EngineLimits.requireEmbedded(deployment, "chaos(..)");
         throwUnreported();
-        Topology topology = deployment.atOneMoment(this::topology);
+        Topology topology = deployment.queryAtomically(this::topology);
         FaultPlan plan = spec.faults().plan(spec.seed(), topology, spec.duration());
         if (spec.faults() instanceof FaultPlan) {
             plan.check(spec.duration());

@@ -193,11 +193,11 @@ public final class SentinelInvariants {
         private static void check(EmbeddedSentinel redis, String name) {
             ClusterNode master = redis.masterNamed(name);
             for (SentinelNode sentinel : redis.sentinels()) {
-                if (sentinel.masterOf(name).orElse(null) != master) {
+                if (sentinel.masterNamed(name).orElse(null) != master) {
                     throw new InvariantViolation(
                             NAME,
                             sentinel.name() + " reports "
-                                    + sentinel.masterOf(name)
+                                    + sentinel.masterNamed(name)
                                             .map(String::valueOf)
                                             .orElse("no node") + " as master of " + name
                                     + ", but other sentinels report " + master);

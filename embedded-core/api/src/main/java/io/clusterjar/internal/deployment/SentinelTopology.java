@@ -91,7 +91,7 @@ public final class SentinelTopology extends DeploymentTopology {
     public void requireSlotIdentifiesMaster(int slot) {
         if (names.size() > 1) {
             throw new ClusterjarException("The master of slot " + slot + " is ambiguous: the sentinels monitor " + names
-                    + ". Use masterOf(name)");
+                    + ". Use masterNamed(name)");
         }
     }
 

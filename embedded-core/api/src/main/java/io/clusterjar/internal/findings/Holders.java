@@ -120,9 +120,9 @@ final class Holders {
 
     private void addElected(EmbeddedSentinel deployment, String name) {
         deployment.sentinels().stream()
-                .filter(sentinel -> sentinel.masterOf(name).isPresent())
+                .filter(sentinel -> sentinel.masterNamed(name).isPresent())
                 .max(Comparator.comparingLong((SentinelNode sentinel) -> sentinel.configEpochOf(name)))
-                .flatMap(sentinel -> sentinel.masterOf(name))
+                .flatMap(sentinel -> sentinel.masterNamed(name))
                 .map(ClusterNode::name)
                 .map(this::find)
                 .ifPresent(elected::add);

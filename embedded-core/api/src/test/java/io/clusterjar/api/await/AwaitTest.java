@@ -159,7 +159,7 @@ class AwaitTest {
 
     @Test
     void shouldEvaluateSeveralQueriesAtOneMoment() {
-        assertThat(redis.<Boolean>atOneMoment(
+        assertThat(redis.<Boolean>queryAtomically(
                         () -> redis.initialMaster().isMaster() && !redis.node(1).isMaster()))
                 .isTrue();
     }

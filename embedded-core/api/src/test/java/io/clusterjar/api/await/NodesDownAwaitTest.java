@@ -153,7 +153,7 @@ class NodesDownAwaitTest {
     void shouldRefuseMasterOfSlotWhenSentinelsMonitorSeveralMasters() {
         try (EmbeddedSentinel redis =
                 EmbeddedSentinel.builder().masters("a", "b").startStepped(1)) {
-            assertThatThrownBy(() -> redis.await().masterOfSlot(1)).hasMessageContaining("Use masterOf(name)");
+            assertThatThrownBy(() -> redis.await().masterOfSlot(1)).hasMessageContaining("Use masterNamed(name)");
             assertThat(redis.await().masterOf("b").isKnown()).isSameAs(redis.node(1));
         }
     }

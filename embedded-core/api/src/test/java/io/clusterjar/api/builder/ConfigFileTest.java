@@ -239,7 +239,7 @@ class ConfigFileTest {
             assertThatThrownBy(() -> redis.node(1).execute("CONFIG", "REWRITE"))
                     .hasMessageContaining("without a config file");
             redis.node(0).crash();
-            redis.await().fastForward().masterOf("mymaster").isNot(redis.node(0));
+            redis.await().fastForward().masterNamed("mymaster").isNot(redis.node(0));
             redis.node(0).restart();
             assertThat(redis.node(0).execute("ACL", "GETUSER", "app")).isNotNull();
             redis.reset();

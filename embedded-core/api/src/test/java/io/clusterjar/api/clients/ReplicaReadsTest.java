@@ -54,7 +54,7 @@ class ReplicaReadsTest {
                     value -> writer.call("EVAL", "redis.call('SET', KEYS[1], ARGV[1])", "1", KEY, value),
                     value -> localWriter.set(KEY, value),
                     value -> master.execute("SET", KEY, value),
-                    value -> master.deployment().atOneMoment(() -> master.execute("SET", KEY, value)));
+                    value -> master.deployment().queryAtomically(() -> master.execute("SET", KEY, value)));
             List<Supplier<@Nullable Object>> reads =
                     List.of(() -> reader.call("GET", KEY), () -> bulk(String.valueOf(replica.execute("GET", KEY))));
             int written = 0;

@@ -41,7 +41,7 @@ class StallTest {
 
     /** Keeps every event loop of the deployment from running. */
     private static void stall(RedisDeployment deployment, Duration duration) {
-        deployment.atOneMoment(() -> {
+        deployment.queryAtomically(() -> {
             long endNs = System.nanoTime() + duration.toNanos();
             while (System.nanoTime() < endNs) {
                 LockSupport.parkNanos(endNs - System.nanoTime());

@@ -259,7 +259,7 @@ class FaultContractTest {
                 () -> cluster.clock().advance(Duration.ofSeconds(1)),
                 cluster::close)) {
             assertThatIllegalStateException()
-                    .isThrownBy(() -> cluster.atOneMoment(() -> {
+                    .isThrownBy(() -> cluster.queryAtomically(() -> {
                         wait.run();
                         return true;
                     }))

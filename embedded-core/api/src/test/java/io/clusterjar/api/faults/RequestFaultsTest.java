@@ -395,7 +395,7 @@ abstract class RequestFaultsTest {
         assertThat(client.call("SET", KEY, "book")).isEqualTo(OK);
         assertThat(client.call("PING")).isEqualTo("+PONG\r\n");
 
-        assertThat(cluster.atOneMoment(() -> List.copyOf(moments)))
+        assertThat(cluster.queryAtomically(() -> List.copyOf(moments)))
                 .containsExactly(BEFORE_COMMAND, BEFORE_REPLICATION, BEFORE_REPLY, AFTER_REPLY);
     }
 
@@ -447,11 +447,11 @@ abstract class RequestFaultsTest {
         client.call("MULTI");
         client.call("INCR", KEY);
         client.call("DISCARD");
-        assertThat(cluster.atOneMoment(() -> List.copyOf(done))).containsExactly("before");
+        assertThat(cluster.queryAtomically(() -> List.copyOf(done))).containsExactly("before");
         client.call("MULTI");
         client.call("INCR", KEY);
         assertThat(client.call("EXEC")).isEqualTo("*1\r\n:1\r\n");
-        assertThat(cluster.atOneMoment(() -> List.copyOf(done))).containsExactly("before", "before", "after");
+        assertThat(cluster.queryAtomically(() -> List.copyOf(done))).containsExactly("before", "before", "after");
     }
 
     @Test

@@ -231,7 +231,7 @@ class ConcurrentApiUseTest {
                     return !cut.isActive();
                 });
             },
-            (cluster, random) -> cluster.atOneMoment(() -> {
+            (cluster, random) -> cluster.queryAtomically(() -> {
                 cluster.close();
                 return true;
             }));

@@ -217,7 +217,7 @@ class ResetTest {
             });
             ClusterNode promoted = redis.node(1);
             redis.node(0).crash();
-            redis.await().fastForward().masterOf("mymaster").is(promoted);
+            redis.await().fastForward().masterNamed("mymaster").is(promoted);
             String switchMessage = Bytes.text(subscriber.read());
             try (RespClient client = client(promoted.port())) {
                 client.call("SET", "cart:42", "book");

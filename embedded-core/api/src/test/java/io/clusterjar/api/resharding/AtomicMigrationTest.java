@@ -86,7 +86,7 @@ class AtomicMigrationTest {
     /** Returns the number of keys that a node stores, including hidden ones. */
     private static int stored(ClusterNode node) {
         return node.deployment()
-                .atOneMoment(() ->
+                .queryAtomically(() ->
                         Internals.managedNode(node).redisNode().inspector().countKeysInSlot(SLOT));
     }
 

@@ -190,7 +190,7 @@ final class Inspector {
     private void inspect(SentinelNode sentinel, String master) {
         observations.add(
                 sentinel.name() + " state",
-                "master " + sentinel.masterOf(master).map(ClusterNode::name) + ", tilt " + sentinel.isTilted()
+                "master " + sentinel.masterNamed(master).map(ClusterNode::name) + ", tilt " + sentinel.isTilted()
                         + ", suspects "
                         + names(deployment.nodes().stream()
                                 .filter(sentinel::suspects)

@@ -287,7 +287,7 @@ class SimulatedClientTest {
             Fault crash = old.crash();
             redis.clock().advance(Duration.ofMillis(10)); // the client detects the closed connection
             assertThatThrownBy(() -> sentinelClient.set("k", "lost")).isInstanceOf(NotReachedException.class);
-            redis.await().masterOf("mymaster").isNot(old);
+            redis.await().masterNamed("mymaster").isNot(old);
             assertThat(sentinelClient.get("k")).isEqualTo("v");
             crash.close();
             redis.await().converged();

@@ -50,7 +50,7 @@ final class Contents {
                 lines.add(sentinel.name() + " id " + sentinel.id() + " epoch " + sentinel.currentEpoch());
                 redis.masterNames()
                         .forEach(name -> lines.add("  " + name + " is "
-                                + sentinel.masterOf(name).orElseThrow().name() + " since epoch "
+                                + sentinel.masterNamed(name).orElseThrow().name() + " since epoch "
                                 + sentinel.configEpochOf(name)));
             }
         }

@@ -23,7 +23,7 @@ record WriteTarget(String tag, String masterName, List<ClusterNode> seeds) {
 
     /** Chooses the target of a client. Without a key, it is the shard of the node that the client is placed with. */
     static WriteTarget of(RedisDeployment deployment, @Nullable ClusterNode placedWith, @Nullable String key) {
-        return deployment.atOneMoment(() -> {
+        return deployment.queryAtomically(() -> {
             ClusterNode near = placedWith != null ? placedWith : deployment.node(0);
             TopologyStrategy topology = TopologyStrategy.of(deployment);
             if (topology.hasSlots()) {

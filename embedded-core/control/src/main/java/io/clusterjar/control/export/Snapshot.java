@@ -42,7 +42,7 @@ record Snapshot(
 
     static Snapshot of(Session session) {
         RedisDeployment deployment = session.deployment();
-        return deployment.atOneMoment(() -> new Snapshot(
+        return deployment.queryAtomically(() -> new Snapshot(
                 session.timeMs(),
                 deployment.nodes().stream().map(Snapshot::describe).toList(),
                 masters(deployment),

@@ -116,7 +116,7 @@ final class FailoverRoutes {
 
     private static ClusterNode bestReplica(RedisDeployment deployment, ClusterNode master) {
         return deployment
-                .atOneMoment(() -> deployment.replicasOf(master).stream()
+                .queryAtomically(() -> deployment.replicasOf(master).stream()
                         .max(Comparator.comparingLong(ClusterNode::replicationOffset)))
                 .orElseThrow(() -> ApiException.conflict(master.name() + " has no running replica to promote"));
     }

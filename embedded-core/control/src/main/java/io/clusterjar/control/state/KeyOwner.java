@@ -25,7 +25,7 @@ record KeyOwner(
     static KeyOwner of(TopologyStrategy topology, String key) {
         RedisDeployment deployment = topology.deployment();
         String selector = topology.masterNames().isEmpty() ? key : masterName(topology.masterNames(), key);
-        return deployment.atOneMoment(() -> {
+        return deployment.queryAtomically(() -> {
             Optional<ClusterNode> master = deployment.findMasterOf(selector);
             return new KeyOwner(
                     key,

@@ -137,7 +137,7 @@ record NodeInfo(
             return withoutDetails(sentinel, null, Type.SENTINEL, null, version);
         }
         Map<String, String> monitored = new LinkedHashMap<>();
-        masterNames.forEach(name -> sentinel.masterOf(name).ifPresent(master -> monitored.put(name, master.name())));
+        masterNames.forEach(name -> sentinel.masterNamed(name).ifPresent(master -> monitored.put(name, master.name())));
         return new NodeInfo(
                 sentinel.name(),
                 sentinel.id(),

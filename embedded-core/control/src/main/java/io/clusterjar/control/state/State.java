@@ -50,7 +50,7 @@ record State(
         WriterActivity writers = session.state(WriterActivity.class, WriterActivity::new);
         int actions = session.actions().size();
         RedisDeployment deployment = session.deployment();
-        return deployment.atOneMoment(() -> {
+        return deployment.queryAtomically(() -> {
             List<ClientActivity> clients = ClientActivity.listOf(deployment, losses, writers);
             boolean aggregated = deployment.servers().size() > LinkInfo.MAX_SERVERS_WITH_BUS_LINKS;
             return new State(

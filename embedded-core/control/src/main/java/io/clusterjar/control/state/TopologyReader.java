@@ -46,7 +46,7 @@ final class TopologyReader {
 
     /** Returns the topology at one safepoint. */
     Topology read() {
-        return deployment.atOneMoment(() -> {
+        return deployment.queryAtomically(() -> {
             List<String> masterNames = topology.masterNames();
             List<NodeInfo> nodes = nodes(masterNames);
             ClusterClock clock = deployment.clock();

@@ -275,7 +275,7 @@ class ActionReplayTest {
 
     private static String state(RedisDeployment deployment) {
         deployment.clock().advance(Duration.ZERO); // delivers the messages that are in flight
-        return deployment.atOneMoment(() ->
+        return deployment.queryAtomically(() ->
                 deployment.activeFaults().stream().map(ActiveFault::description).toList()
                         + deployment.servers().stream()
                                 .map(server -> server.state() + " " + server.version())

@@ -67,7 +67,7 @@ class OtherDeploymentsStateTest {
             ClusterNode old = redis.masterNamed("mymaster");
             old.crash();
             redis.await().fastForward().until("the sentinel names a replica", () -> redis.sentinel(0)
-                    .masterOf("mymaster")
+                    .masterNamed("mymaster")
                     .filter(master -> master != old)
                     .isPresent());
 

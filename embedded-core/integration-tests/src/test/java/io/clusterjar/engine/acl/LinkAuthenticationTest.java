@@ -40,7 +40,7 @@ class LinkAuthenticationTest {
             for (int round = 0; round < 2; round++) {
                 assertThat(redis.masterNamed("mymaster")).isSameAs(old);
                 old.crash();
-                assertThat(redis.await().masterOf("mymaster").isNot(old).isMaster())
+                assertThat(redis.await().masterNamed("mymaster").isNot(old).isMaster())
                         .isTrue();
                 redis.reset();
             }

@@ -65,7 +65,7 @@ class BusyScriptClockTest {
             ClusterNode old = redis.masterNamed("mymaster");
             try (RespClient client = start(redis, old, "EVAL", "redis.call('SET', 'k', 1) " + loop, "0")) {
                 ClusterNode next =
-                        redis.await().fastForward().masterOf("mymaster").isNot(old);
+                        redis.await().fastForward().masterNamed("mymaster").isNot(old);
 
                 assertThat(ping(old)).startsWith("-BUSY");
                 assertThat(next.execute("GET", "k")).isNull();

@@ -37,7 +37,8 @@ class FailoverEventsTest {
             Instant crashedAt = redis.clock().now();
 
             old.crash();
-            ClusterNode next = redis.await().fastForward().masterOf("mymaster").isNot(old);
+            ClusterNode next =
+                    redis.await().fastForward().masterNamed("mymaster").isNot(old);
             redis.await().fastForward().converged();
 
             ClusterNode other = redis.replicasOf(next).get(0);

@@ -51,7 +51,7 @@ class SentinelAccessTest {
             assertThat(redis.sentinels()).noneMatch(sentinel -> sentinel.suspects(old));
 
             old.crash();
-            redis.await().fastForward().masterOf("mymaster").isNot(old);
+            redis.await().fastForward().masterNamed("mymaster").isNot(old);
         }
     }
 
@@ -102,7 +102,7 @@ class SentinelAccessTest {
                 group().config("rename-command", "CONFIG guess-me").startStepped(1)) {
             ClusterNode old = redis.masterNamed("mymaster");
             old.crash();
-            redis.await().fastForward().masterOf("mymaster").isNot(old);
+            redis.await().fastForward().masterNamed("mymaster").isNot(old);
         }
     }
 

@@ -33,7 +33,7 @@ class SentinelFaultsTest {
     @Test
     void shouldRefuseWritesWhenAnIsolatedMasterHasBeenReplaced() {
         Fault isolation = redis.network().isolate(master);
-        ClusterNode next = redis.await().fastForward().masterOf("mymaster").isNot(master);
+        ClusterNode next = redis.await().fastForward().masterNamed("mymaster").isNot(master);
         redis.clock().advance(Duration.ofSeconds(11)); // min-replicas-max-lag is 10
 
         assertThat(master.isMaster()).isTrue();
@@ -58,12 +58,12 @@ class SentinelFaultsTest {
 
         master.crash();
         redis.clock().advance(Duration.ofSeconds(60));
-        assertThat(survivor.masterOf("mymaster")).contains(master);
+        assertThat(survivor.masterNamed("mymaster")).contains(master);
         assertThat(survivor.suspects(master)).isTrue();
         assertThat(survivor.seesDown("mymaster")).isFalse();
 
         redis.sentinels().get(1).restart();
-        redis.await().fastForward().masterOf("mymaster").isNot(master);
+        redis.await().fastForward().masterNamed("mymaster").isNot(master);
     }
 
     @Test
@@ -95,14 +95,14 @@ class SentinelFaultsTest {
         slow.execute("SENTINEL", "FAILOVER", "mymaster");
         redis.await()
                 .fastForward()
-                .until("the others know", () -> quick.masterOf("mymaster").orElseThrow() == next);
+                .until("the others know", () -> quick.masterNamed("mymaster").orElseThrow() == next);
         redis.clock().advance(Duration.ofSeconds(1));
         quick.execute("SENTINEL", "FAILOVER", "mymaster"); // back to the old master
         redis.await().fastForward().until("both are done", () -> redis.sentinels().stream()
                 .noneMatch(sentinel -> sentinel.isFailingOver("mymaster")));
 
-        assertThat(quick.masterOf("mymaster")).contains(master);
-        assertThat(slow.masterOf("mymaster")).contains(next);
+        assertThat(quick.masterNamed("mymaster")).contains(master);
+        assertThat(slow.masterNamed("mymaster")).contains(next);
         assertThat(slow.configEpochOf("mymaster")).isEqualTo(quick.configEpochOf("mymaster"));
         redis.await().fastForward().until("each demotes the other's", () -> redis.masters()
                 .isEmpty());
@@ -122,10 +122,10 @@ class SentinelFaultsTest {
         master.crash();
         redis.clock().advance(Duration.ofSeconds(20));
         assertThat(redis.sentinels())
-                .allMatch(sentinel -> sentinel.masterOf("mymaster").orElseThrow() == master);
+                .allMatch(sentinel -> sentinel.masterNamed("mymaster").orElseThrow() == master);
 
         redis.clock().advance(Duration.ofSeconds(10)); // 30 s in total
         assertThat(redis.sentinels()).noneMatch(SentinelNode::isTilted);
-        redis.await().fastForward().masterOf("mymaster").isNot(master);
+        redis.await().fastForward().masterNamed("mymaster").isNot(master);
     }
 }

@@ -70,7 +70,7 @@ class SentinelHostnamesTest {
             // until the master has reported the host names of its replicas
             redis.clock().advance(Duration.ofSeconds(25));
             old.crash();
-            redis.await().masterOf("mymaster").is(next);
+            redis.await().masterNamed("mymaster").is(next);
             old.restart();
             redis.await().converged();
             redis.clock().advance(Duration.ofMinutes(1));
@@ -108,7 +108,7 @@ class SentinelHostnamesTest {
             sentinel.execute("SENTINEL", "CONFIG", "SET", "resolve-hostnames", "yes");
             redis.clock().advance(Duration.ofSeconds(1));
             assertThat(sentinel.isFailingOver("mymaster")).isFalse();
-            assertThat(sentinel.masterOf("mymaster")).contains(next);
+            assertThat(sentinel.masterNamed("mymaster")).contains(next);
         }
     }
 

@@ -27,7 +27,7 @@ class SentinelResetTest {
                         .as("begun anew %d ms after the master's death", ms)
                         .allMatch(sentinel -> sentinel.currentEpoch() == 0
                                 && sentinel.configEpochOf("mymaster") == 0
-                                && sentinel.masterOf("mymaster").orElseThrow() == first);
+                                && sentinel.masterNamed("mymaster").orElseThrow() == first);
                 assertThat(redis.masters()).containsExactly(first);
             }
         }
