@@ -21,19 +21,19 @@ function cluster(masters, replicas, clients = 0) {
   };
 }
 
-const layoutOf = state => layOut(groupsOf(state), state.clients, WIDTH, HEIGHT);
+const layoutOf = (state, width = WIDTH) => layOut(groupsOf(state), state.clients, width, HEIGHT, width < WIDTH);
 const overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 test('shouldPlaceEveryEndpointWithoutOverlapWhenTheShapeVaries', () => {
   for (const [masters, replicas] of [[1, 0], [1, 5], [1, 30], [3, 0], [3, 2], [6, 1], [10, 1], [25, 3], [50, 1]]) {
-    for (const clients of [0, 2, 7, 40]) {
+    for (const [clients, width] of [0, 2, 7, 40].flatMap(count => [302, 372, 702, WIDTH].map(px => [count, px]))) {
       const state = cluster(masters, replicas, clients);
-      const layout = layoutOf(state);
+      const layout = layoutOf(state, width);
       const boxes = [...layout.endpoints.values()];
-      const shape = `masters=${masters} replicas=${replicas} clients=${clients}`;
+      const shape = `masters=${masters} replicas=${replicas} clients=${clients} width=${width}`;
       assert.equal(boxes.length, state.nodes.length + clients, shape);
       for (const [i, box] of boxes.entries()) {
-        assert.ok(box.x >= 0 && box.y >= 0 && box.x + box.width <= WIDTH && box.y + box.height <= layout.height, shape);
+        assert.ok(box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= layout.height, shape);
         assert.ok(!boxes.slice(0, i).some(other => overlap(box, other)), shape);
       }
     }
@@ -58,6 +58,23 @@ test('shouldDrawALineAndCutOnlyCrossingLinksWhenANodeIsIsolatedWithItsClient', (
   assert.deepEqual(inside.map(([name]) => name), ['node-1', 'client-0']);
   assert.deepEqual(wires.filter(wire => wire.cutAt !== null).map(wire => `${wire.from} ${wire.to}`).sort(),
     [2, 3, 4, 5, 6].map(peer => `node-1 node-${peer}`));
+});
+
+test('shouldEncloseExactlyTheSmallerSideWhenNoLineSeparatesIt', () => {
+  const side = ['node-2', 'node-8', 'node-9', 'node-10', 'node-24', 'node-27'];
+  const state = { ...cluster(15, 1), faults: [{ kind: 'isolate', a: side, b: [] }] };
+  for (const width of [372, 702, WIDTH]) {
+    const layout = layoutOf(state, width);
+    const { partitions, islands } = networkOf(state, layout, null);
+    const enclosed = [...layout.endpoints].filter(([, box]) => islands.some(island => overlap(island, box)));
+    assert.deepEqual(partitions, []);
+    assert.deepEqual(enclosed.map(([name]) => name).sort(), side.toSorted());
+    assert.ok(islands.length < side.length, `islands=${islands.length}`);
+  }
+});
+
+test('shouldGiveNoShardARedOrAmberHueWhenThereAreMany', () => {
+  assert.deepEqual(groupsOf(cluster(100, 0)).filter(({ hue }) => hue < 75 || hue > 285), []);
 });
 
 test('shouldFindContestedAndUnownedSlotsWhenClaimsOverlap', () => {

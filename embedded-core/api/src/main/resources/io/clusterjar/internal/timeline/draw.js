@@ -29,7 +29,7 @@ function barColor(m, c, b) {
   return c.down;
 }
 
-const ownerColor = (l, c) => l ? hsl(l.hue, c.dark ? 48 : 55, (c.dark ? 46 : 64) - l.tone * 9) : c.down;
+const ownerColor = (l, c) => l ? hsl(l.hue, c.dark ? 48 : 55, (c.dark ? 40 : 70) - l.tone % 3 * 9) : c.down;
 
 function messageColor(e, c) {
   const type = (e.type || '').split(' ')[0];
@@ -176,12 +176,12 @@ class Picture {
     for (const o of m.owners) {
       const x0 = this.x(o.t0), x1 = this.x(o.t1); if (this.out(x0, x1)) continue;
       const a = Math.max(0, x0), b = Math.min(this.w, Math.max(x1, x0 + 1));
-      for (const [s0, s1, name, n, several] of o.pieces) {
+      for (const [s0, s1, name, n, several] of [...o.pieces].sort((p, q) => (p[3] > 1) - (q[3] > 1))) {
         const ya = y0 + hgt * s0 / 16384, yb = y0 + hgt * (s1 + 1) / 16384, l = m.byName.get(name);
-        g.fillStyle = n > 1 ? c.bad : n === 1 ? ownerColor(l, c) : c.down; g.fillRect(a, ya, b - a, Math.max(yb - ya - (hgt / m.shards.length > 6 ? .6 : 0), .4));
-        if (n > 1) { this.stats.overlaps++; g.save(); this.hatch(a, ya, b - a, Math.max(yb - ya, 2), c.dark ? '#0008' : '#fff8', 5); g.restore(); }
+        g.fillStyle = n > 1 ? c.bad : n === 1 ? ownerColor(l, c) : c.down; g.fillRect(a, ya, b - a, Math.max(yb - ya - (hgt / m.shards.length > 6 ? .6 : 0), n > 1 ? 3 : .4));
+        if (n > 1) { this.stats.overlaps++; if (yb - ya > 4) this.hatch(a, ya, b - a, yb - ya, c.dark ? '#0008' : '#fff8', 5); }
         if (n === 0) this.hatch(a, ya, b - a, yb - ya, c.dark ? '#0006' : '#0002', 5);
-        if (yb - ya > 12 && b - a > 70 && n) { g.fillStyle = '#fffffff0'; g.font = '10px system-ui, sans-serif'; g.textAlign = 'left'; const label = n > 1 ? several.join(' and ') + '!' : name; if (n > 1) { g.strokeStyle = c.dark ? '#a3202b' : '#c01f2d'; g.lineWidth = 4; g.lineJoin = 'round'; g.strokeText(label, a + 6, (ya + yb) / 2 + .5); } g.fillText(label, a + 6, (ya + yb) / 2 + .5); }
+        if (yb - ya > 12 && b - a > 70 && n) { g.fillStyle = n > 1 || c.dark ? '#fffffff0' : c.text; g.font = '10px system-ui, sans-serif'; g.textAlign = 'left'; const label = n > 1 ? several.join(' and ') + '!' : name; if (n > 1) { g.strokeStyle = c.dark ? '#a3202b' : '#c01f2d'; g.lineWidth = 4; g.lineJoin = 'round'; g.strokeText(label, a + 6, (ya + yb) / 2 + .5); } g.fillText(label, a + 6, (ya + yb) / 2 + .5); }
         this.hits.push({x: a, y: ya, w: b - a, h: yb - ya, slots: [s0, s1, name, n], lanes: several, t: o.t0, t1: o.t1});
       }
     }

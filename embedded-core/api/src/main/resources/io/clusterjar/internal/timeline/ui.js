@@ -28,18 +28,21 @@ function prepare() {
 function quiet(on) { ui.quiet = on; ui.closed.clear(); if (on) model.shards.forEach(s => { if (s.quiet && s.lanes.length > 1) ui.closed.add(s); }); }
 
 function layout() {
-  const m = model, n = m.lanes.length, grouped = ui.grouped = m.shards.length > 4 && m.shards.some(s => s.lanes.length > 1);
+  const m = model, n = m.lanes.length, grouped = ui.grouped = m.shards.length > 4 && m.shards.some(s => s.lanes.length > 1) && (!ui.compact || ui.closed.size > 0);
   STRIP = ui.compact ? 26 : 54; FAULT = ui.compact ? 14 : 19; ui.faultRows = Math.min(m.faultRows, Math.max(2, Math.min(8, Math.floor($('plot').clientHeight * .24 / FAULT)))); ui.stripTop = AXIS + ui.faultRows * FAULT + 4; ui.top = ui.stripTop + (m.hasSlots ? STRIP : 0);
   const base = n <= 8 ? 40 : n <= 14 ? 30 : n <= 30 ? 22 : n <= 60 ? 18 : 15, room = ($('plot').clientHeight - ui.top - 6 * m.shards.length - 20) / Math.max(n, 1), gap = ui.compact ? 2 : 6;
   const h = ui.compact ? Math.floor(Math.max(12, Math.min(26, ($('plot').clientHeight - ui.top - gap * m.shards.length - 10) / Math.max(n, 1)))) : Math.round(Math.max(base, Math.min(grouped ? 30 : 62, room)));
-  ui.rows = []; ui.rowOf = new Map(); let y = grouped ? 0 : gap;
+  ui.rows = []; ui.rowOf = new Map(); let y = grouped ? 0 : Math.max(gap, 4);
+  const others = () => { for (const l of m.others) { const r = {type: 'lane', lane: l, y, h: ui.compact ? h : Math.max(22, h * .75)}; ui.rows.push(r); ui.rowOf.set(l.name, r); y += r.h; } };
+  // Below many nodes, the clients and their lost writes would be out of sight.
+  const othersFirst = n - m.others.length > 12 && m.others.length <= 4; if (othersFirst) others();
   for (const s of ui.compact && ui.quiet ? [...m.shards].sort((a, b) => a.quiet - b.quiet) : m.shards) {
     const closed = ui.closed.has(s);
     if (grouped) { const r = {type: 'group', shard: s, lanes: s.lanes, badges: s.badges, closed, y, h: closed ? Math.max(h, 18) : 16}; ui.rows.push(r); y += r.h; if (closed) s.lanes.forEach(l => ui.rowOf.set(l.name, r)); }
     if (!closed) for (const l of s.lanes) { const r = {type: 'lane', lane: l, y, h}; ui.rows.push(r); ui.rowOf.set(l.name, r); y += h; }
     if (!grouped) y += gap;
   }
-  for (const l of m.others) { const r = {type: 'lane', lane: l, y, h: ui.compact ? h : Math.max(22, h * .75)}; ui.rows.push(r); ui.rowOf.set(l.name, r); y += r.h; }
+  if (!othersFirst) others();
   ui.height = y + 8; headers();
 }
 
@@ -290,4 +293,4 @@ if (asked.get('side') === 'no' || innerWidth <= 900) { document.body.classList.a
 model.violations.length ? toViolation() : fit();
 if (asked.has('from')) setTimes(+asked.get('from') * 1e6, +asked.get('to') * 1e6, 0);
 paintNow(); list();
-window.timeline = {get model() { return model; }, load, compact, theme, legend, ui, view, setTimes, fit, toViolation, squeeze, stats: () => picture.stats, search: q => { $('search').value = q; search(); }};
+window.timeline = {get model() { return model; }, load, compact, theme, legend, ui, view, setTimes, fit, toViolation, squeeze, stats: () => picture.stats, hits: () => { paintNow(); return picture.hits; }, search: q => { $('search').value = q; search(); }};

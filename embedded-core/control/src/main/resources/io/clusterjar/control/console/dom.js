@@ -47,6 +47,25 @@ export function setText(element, text) {
 }
 
 /**
+ * Splits text so that a line does not wrap inside a name such as node-12.
+ * @param {string} text
+ * @returns {(Node | string)[]}
+ */
+export function keepNames(text) {
+  return text.split(/(\b\w{1,16}(?:-\w{1,16}){1,2}\b,?)/)
+    .map((part, i) => i % 2 ? h('span', { class: 'word' }, part) : part);
+}
+
+/**
+ * Like `setText`, for text that wraps and contains names.
+ * @param {Element} element
+ * @param {string} text
+ */
+export function setProse(element, text) {
+  if (element.textContent !== text) element.replaceChildren(...keepNames(text));
+}
+
+/**
  * Returns the element of index.html with this ID.
  * @param {string} id
  */

@@ -13,12 +13,11 @@ const DEGRADING_KINDS = new Set(['latency', 'loss', 'bandwidth', 'flaky', 'slice
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 /**
- * Returns a shard's hue, by the timeline's formula, so that a shard has one color on the whole page.
+ * Returns a shard's hue, from green to violet, because red and amber mean failure. The timeline uses the same formula.
  * @param {number} shard
- * @param {number} shards
  */
-function shardHue(shard, shards) {
-  return Math.round(205 + shard * (shards < 7 ? 360 / Math.max(shards, 3) : 137.508)) % 360;
+function shardHue(shard) {
+  return Math.round(80 + (125 + shard * 74.5) % 195);
 }
 
 /**
@@ -29,12 +28,11 @@ function shardHue(shard, shards) {
 export function groupsOf(state) {
   /** @type {Map<string, Group>} */
   const groups = new Map();
-  const shards = new Set(state.nodes.flatMap(node => node.shard ?? [])).size;
   const rank = (/** @type {NodeInfo} */ node) =>
     node.type === 'redis' ? node.shard ?? SLOT_COUNT : SLOT_COUNT + (node.type === 'sentinel' ? 1 : 2);
   for (const node of state.nodes.toSorted((x, y) => rank(x) - rank(y) || compareNames(x.name, y.name))) {
     const key = String(rank(node));
-    const hue = node.type === 'redis' && node.shard !== null ? shardHue(node.shard, shards) : null;
+    const hue = node.type === 'redis' && node.shard !== null ? shardHue(node.shard) : null;
     const group = groups.get(key) ?? { key, title: groupTitle(state, node), hue, nodes: [] };
     group.nodes.push(node);
     groups.set(key, group);

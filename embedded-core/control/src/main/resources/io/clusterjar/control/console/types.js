@@ -25,10 +25,20 @@
  */
 
 /** @typedef {{now: string, timeMs: number, frozen: boolean, speed: number}} Clock */
-/** @typedef {{id: number, kind: string, description: string, a: string[], b: string[], sinceMs: number}} Fault */
 /** @typedef {{id: number, timeMs: number, description: string, java: string, cli: string}} Action */
 /** @typedef {'bus' | 'replication' | 'client'} Plane */
 /** @typedef {{from: string, to: string, plane: Plane, messages: number, blocked: number}} Link */
+
+/**
+ * @typedef {object} Fault
+ * @property {number} id
+ * @property {string} kind
+ * @property {string} description
+ * @property {string[]} a
+ * @property {string[]} b
+ * @property {Plane[]} planes empty unless the fault affects traffic
+ * @property {number} sinceMs
+ */
 
 /**
  * @typedef {object} Client

@@ -66,9 +66,11 @@ export function closePopover() {
  */
 function position(element, anchor) {
   const fitsLeft = anchor.left >= element.offsetWidth + 2 * GAP_PX;
-  const limit = fitsLeft ? byId('side').offsetLeft : innerWidth - GAP_PX;
+  const width = document.documentElement.clientWidth;
+  const limit = (fitsLeft && byId('side').offsetLeft) || width - GAP_PX;
   const fitsRight = anchor.right + GAP_PX + element.offsetWidth <= limit;
   const left = fitsRight ? anchor.right + GAP_PX : anchor.left - element.offsetWidth - GAP_PX;
-  element.style.left = `${Math.max(GAP_PX, left)}px`;
-  element.style.top = `${Math.max(GAP_PX, Math.min(anchor.top, innerHeight - element.offsetHeight - GAP_PX))}px`;
+  const top = Math.min(anchor.top, innerHeight - element.offsetHeight - GAP_PX);
+  element.style.setProperty('--left', `${Math.max(GAP_PX, left)}px`);
+  element.style.setProperty('--top', `${Math.max(GAP_PX, top)}px`);
 }

@@ -1,6 +1,6 @@
 // The recorded actions, newest first, each with its Java and command-line equivalent.
 import { ApiError, request } from '../api.js';
-import { h, keyedList, setAttributes, setText } from '../dom.js';
+import { h, keepNames, keyedList, setAttributes, setText } from '../dom.js';
 import { formatTime } from '../format.js';
 import { showNotice } from '../notice.js';
 import { act, subscribe } from '../store.js';
@@ -91,7 +91,7 @@ function reportLoadError(error) {
 /** @param {Action} action */
 function actionRow(action) {
   const element = h('li', { 'data-action': action.id },
-    h('p', {}, h('time', {}, formatTime(action.timeMs)), action.description),
+    h('p', {}, h('time', {}, formatTime(action.timeMs)), ...keepNames(action.description)),
     codeLine('Java', action.java, action),
     codeLine('CLI', action.cli, action));
   return { element, update() { /* An action never changes. */ } };
@@ -103,13 +103,24 @@ function actionRow(action) {
  * @param {Action} action
  */
 function codeLine(language, text, action) {
-  // A chain of calls wraps before a dot instead of inside a name.
-  const code = h('code', {}, ...text.split(/(?<=\))(?=\.)/).flatMap(part => [part, h('wbr')]));
+  const code = h('code', {}, ...wrappable(text));
   const button = h('button', {
     class: 'small', 'aria-label': `Copy ${language}: ${action.description}`,
     onclick: () => { void copy(code, button); },
   }, 'Copy');
-  return h('div', { class: 'action-code', 'data-language': language }, h('span', {}, language), code, button);
+  return h('div', { class: 'action-code', 'data-language': language }, h('small', {}, language), code, button);
+}
+
+/**
+ * Splits code so that it wraps after a space or between two calls. A longer part also wraps after an opening bracket,
+ * after a comma and before a dot, but never inside a name.
+ * @param {string} text
+ */
+function wrappable(text) {
+  const words = (/** @type {string} */ part) => part.split(/(?<=\()(?!\))|(?<=,)(?! )|(?=\.[a-z]\w*\()/)
+    .flatMap(word => [h('span', {}, word), h('wbr')]);
+  return text.split(/(\s+)|(?<=\))(?=\.)/).filter(Boolean)
+    .map(part => part.trim() === '' ? part : h('span', {}, ...words(part)));
 }
 
 /**

@@ -1,5 +1,5 @@
 // The elements of the demo panel: a chooser while no demo runs, otherwise the steps and the verdict.
-import { h, setAttributes, setText } from '../dom.js';
+import { h, keepNames, setAttributes, setText } from '../dom.js';
 
 /** @typedef {{name: string, title: string, summary: string, steps: number}} DemoSummary */
 /** @typedef {{text: string, done: boolean, result: string | null}} DemoStep */
@@ -109,10 +109,10 @@ export class DemoView {
     setText(this.#title, demo.title);
     const rows = demo.steps.map((step, index) => h('li',
       { class: step.done ? 'done' : null, 'aria-current': index === demo.completed ? 'step' : null },
-      h('span', {}, step.text), step.result && h('strong', {}, step.result)));
+      h('span', {}, ...keepNames(step.text)), step.result && h('strong', {}, ...keepNames(step.result))));
     this.#steps.replaceChildren(...rows);
     this.#verdict.replaceChildren(h('b', {}, demo.verdict?.asExpected ? 'Verdict: ' : 'Unexpected result: '),
-      demo.verdict?.text ?? '');
+      ...keepNames(demo.verdict?.text ?? ''));
     setAttributes(this.#verdict, { 'data-as-expected': demo.verdict && String(demo.verdict.asExpected) });
     const [last, next] = [demo.steps[demo.completed - 1], demo.steps[demo.completed]];
     setText(this.#announcement, [last?.result, demo.verdict?.text, next && `Next: ${next.text}`].join(' '));

@@ -1,6 +1,6 @@
 // The active faults, each with a button that heals it.
 import { actionButton, setAvailable } from '../controls.js';
-import { h, keyedList, setAttributes, setText } from '../dom.js';
+import { h, keyedList, setAttributes, setProse, setText } from '../dom.js';
 import { formatTime } from '../format.js';
 import { act, subscribe } from '../store.js';
 
@@ -31,7 +31,7 @@ function faultRow(first) {
   const heal = actionButton('Heal', () => act('DELETE', `/v1/faults/${first.id}`), { class: 'small' });
   const element = h('li', {}, since, description, heal);
   const update = (/** @type {Fault} */ fault) => {
-    setText(description, fault.description);
+    setProse(description, fault.description);
     setText(since, formatTime(fault.sinceMs));
     setAttributes(description, { title: fault.description });
     setAttributes(heal, { 'aria-label': `Heal ${fault.description}` });

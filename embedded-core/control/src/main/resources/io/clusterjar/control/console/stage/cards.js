@@ -6,26 +6,32 @@ import { epochOf, mastersOf, reportersOf, rivalMasters } from '../topology.js';
 /** @import { Client, NodeInfo, State } from '../types.js' */
 /** @import { Group } from '../topology.js' */
 /** @import { Box, Layout } from './layout.js' */
+/** @import { Network } from './network.js' */
 /** @typedef {{text: string, level: 'bad' | 'warn' | 'note'}} Badge */
 /** @typedef {{node: NodeInfo, epoch: string, badges: Badge[], box: Box | undefined, cutOff: boolean}} NodeCard */
 /** @typedef {{client: Client, box: Box | undefined, cutOff: boolean}} ClientCard */
 /** @typedef {{group: Group, box: Box | undefined}} GroupFrame */
 
+const CLUSTER_DOWN = 'cluster down';
+
 /**
- * Returns a function that renders a state into the three layers.
+ * Returns a function that renders a state into the four layers.
  * @param {HTMLElement} groupLayer
+ * @param {HTMLElement} islandLayer
  * @param {HTMLElement} nodeLayer
  * @param {HTMLElement} clientLayer
- * @returns {(state: State, groups: Group[], layout: Layout, cutOff: Set<string>) => void}
+ * @returns {(state: State, groups: Group[], layout: Layout, network: Network) => void}
  */
-export function createCards(groupLayer, nodeLayer, clientLayer) {
+export function createCards(groupLayer, islandLayer, nodeLayer, clientLayer) {
   const renderGroups = keyedList(groupLayer, (/** @type {GroupFrame} */ frame) => frame.group.key, groupFrame);
+  const renderIslands = keyedList(islandLayer, (/** @type {Box} */ box) => JSON.stringify(box), islandFrame);
   const renderNodes = keyedList(nodeLayer, (/** @type {NodeCard} */ card) => card.node.name, nodeCard);
   const renderClients = keyedList(clientLayer, (/** @type {ClientCard} */ card) => card.client.name, clientCard);
-  return (state, groups, layout, cutOff) => {
+  return (state, groups, layout, { cutOff, islands }) => {
     const badgesOf = badgeFactory(state, cutOff);
     const placement = (/** @type {string} */ name) => ({ box: layout.endpoints.get(name), cutOff: cutOff.has(name) });
     renderGroups(groups.map(group => ({ group, box: layout.groups.get(group.key) })));
+    renderIslands(islands);
     renderNodes(groups.flatMap(group => group.nodes)
       .map(node => ({ node, epoch: epochOf(state, node), badges: badgesOf(node), ...placement(node.name) })));
     renderClients(state.clients.map(client => ({ client, ...placement(client.name) })));
@@ -49,15 +55,20 @@ function badgeFactory(state, cutOff) {
     const suspects = (node.suspects ?? []).filter(name => !failed.has(name));
     /** @type {[unknown, string, Badge['level']][]} */
     const candidates = [
+      [rivals.has(node.name), 'contested', 'bad'],
       [failed.has(node.name), failure, 'bad'],
       [!failed.has(node.name) && reporters.length, `suspected by ${nameOrCount(reporters)}`, 'warn'],
-      [state.kind === 'cluster' && node.clusterOk === false, 'cluster down', 'bad'],
-      [rivals.has(node.name), 'contested', 'bad'],
+      [state.kind === 'cluster' && node.clusterOk === false, CLUSTER_DOWN, 'bad'],
       [node.role === 'replica' && node.linkUp === false, 'link down', 'warn'],
       [node.migrating?.length, 'migrating', 'warn'],
       [suspects.length, `suspects ${nameOrCount(suspects)}`, 'note'],
     ];
-    return candidates.filter(([applies]) => applies).map(([, text, level]) => ({ text, level }));
+    // A fault without planes is one of the node itself: of its process, its disk or its clock.
+    const injected = state.faults.filter(fault => fault.planes.length === 0 && fault.a.includes(node.name));
+    /** @type {Badge[]} */
+    const own = [...new Set(injected.map(fault => fault.kind))]
+      .map(text => ({ text, level: node.state === 'down' ? 'bad' : 'warn' }));
+    return [...own, ...candidates.filter(([applies]) => applies).map(([, text, level]) => ({ text, level }))];
   };
 }
 
@@ -74,6 +85,11 @@ function place(element, box) {
   if (!box) return;
   Object.assign(element.style,
     { left: `${box.x}px`, top: `${box.y}px`, width: `${box.width}px`, height: `${box.height}px` });
+}
+
+function islandFrame() {
+  const element = h('div', { class: 'island' }, h('span', {}, 'cut off'));
+  return { element, update: (/** @type {Box} */ box) => place(element, box) };
 }
 
 function groupFrame() {
@@ -106,7 +122,7 @@ function nodeCard(first) {
   const [role, progress, keys, detail] = [h('i'), h('span'), h('span'), h('span', { class: 'detail' })];
   const badgeRow = h('span', { class: 'badges' });
   const renderBadges = keyedList(badgeRow, (/** @type {Badge} */ badge) => badge.text, badge => {
-    const element = h('span', { class: 'badge' }, badge.text);
+    const element = h('span', { 'class': 'badge', 'data-symptom': badge.text === CLUSTER_DOWN }, badge.text);
     return { element, update: ({ level }) => setAttributes(element, { 'data-level': level }) };
   });
   const element = h('button', { 'class': 'node', 'data-endpoint': first.node.name, 'aria-haspopup': 'dialog' },
@@ -125,7 +141,6 @@ function nodeCard(first) {
       ...badges.map(badge => badge.text)].filter(Boolean).join(', ');
     setAttributes(element, {
       'data-role': kind, 'data-state': node.state, 'data-cut-off': cutOff,
-      'data-level': (badges.find(badge => badge.level === 'bad') ?? badges[0])?.level,
       'aria-label': summary, 'title': summary,
     });
     place(element, box);

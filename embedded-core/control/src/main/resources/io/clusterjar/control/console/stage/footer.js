@@ -8,9 +8,11 @@ export function createFooter() {
   const entry = (/** @type {string} */ mark, /** @type {string} */ text) => h('span', { 'data-mark': mark }, text);
   const bus = entry('bus', '');
   const legend = h('div', { id: 'legend' },
-    h('b', {}, 'Nodes'), entry('master', 'master'), entry('replica', 'replica'), entry('paused', 'paused'),
-    entry('down', 'down'), h('b', {}, 'Messages'), bus, entry('replication', 'replication'), entry('client', 'client'),
-    entry('blocked', 'blocked'), h('b', {}, 'Links'), entry('slow', 'slowed'), entry('cut', 'cut'));
+    h('p', {}, h('b', {}, 'Nodes'), entry('master', 'master'), entry('replica', 'replica'), entry('paused', 'paused'),
+      entry('down', 'down')),
+    h('p', {}, h('b', {}, 'Messages'), bus, entry('replication', 'replication'), entry('client', 'client'),
+      entry('blocked', 'blocked')),
+    h('p', {}, h('b', {}, 'Links'), entry('slow', 'slowed'), entry('cut', 'cut')));
   const dismiss = h('button', { class: 'small' }, 'Got it');
   const help = h('button', { class: 'small' }, 'Help');
   dismiss.addEventListener('click', () => toggle(true, help));

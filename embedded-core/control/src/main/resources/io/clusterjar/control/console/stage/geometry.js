@@ -7,6 +7,8 @@
 
 const CURVE_SAMPLES = 32;
 const SEPARATION_ANGLES = 180;
+/** Boxes that are further apart get separate enclosures. */
+const MAX_ENCLOSED_GAP_PX = 70;
 
 /** @param {Box} box */
 export function centerOf(box) {
@@ -24,7 +26,14 @@ export function curveBetween(layout, a, b) {
   const [from, to] = [centerOf(a), centerOf(b)];
   const sameRow = a.y === b.y;
   const span = Math.abs(to.x - from.x);
-  if (layout.density !== 'compact') {
+  if (layout.arrangement === 'grid' && (sameRow || span === 0)) {
+    // A straight link starts at the edges of the cards, so that its arrowhead and its cross are visible.
+    const [dx, dy] = [Math.sign(to.x - from.x) / 2, Math.sign(to.y - from.y) / 2];
+    const start = { x: from.x + dx * a.width, y: from.y + dy * a.height };
+    const end = { x: to.x - dx * b.width, y: to.y - dy * b.height };
+    return { from: start, control: { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 }, to: end };
+  }
+  if (layout.arrangement === 'rows') {
     // Links to distant nodes attach further out, so that they do not all meet in one point.
     const spread = (to.x - from.x) / layout.width * 0.6;
     from.x += spread * a.width;
@@ -34,7 +43,7 @@ export function curveBetween(layout, a, b) {
   }
   const bend = sameRow ? (layout.middle - from.y) * Math.min(1.7, 0.25 + 2 * span / layout.width) : 0;
   // A client's link to the far row would otherwise be hidden behind the node in the near row.
-  const obstructed = layout.density !== 'compact' && a.height !== b.height && span < a.width
+  const obstructed = layout.arrangement === 'rows' && a.height !== b.height && span < a.width
     && (a.y < layout.middle) !== (b.y < layout.middle);
   const detour = obstructed ? 1.5 * Math.max(a.width, b.width) : 0;
   return { from, control: { x: (from.x + to.x) / 2 + detour, y: (from.y + to.y) / 2 + bend }, to };
@@ -132,4 +141,42 @@ export function separatingLine(a, b) {
     best = { from, to: { x: from.x + ny, y: from.y - nx } };
   }
   return best;
+}
+
+/**
+ * Returns rectangles that together enclose all boxes of `inside` and touch none of `outside`. Neighbors share one.
+ * @param {Box[]} inside
+ * @param {Box[]} outside
+ * @returns {Box[]}
+ */
+export function enclosures(inside, outside) {
+  /** @type {Box[]} */
+  let result = [];
+  for (const box of inside.toSorted((a, b) => a.x - b.x || a.y - b.y)) {
+    const partner = result.find(enclosure => distanceBetween(enclosure, box) <= MAX_ENCLOSED_GAP_PX
+      && [...outside, ...result].every(other => other === enclosure
+        || distanceBetween(boundsOf(enclosure, box), other) > 0));
+    result = [...result.filter(enclosure => enclosure !== partner), boundsOf(partner ?? box, box)];
+  }
+  return result;
+}
+
+/**
+ * Returns the larger of the horizontal and the vertical gap, which is negative if the boxes overlap.
+ * @param {Box} a
+ * @param {Box} b
+ */
+function distanceBetween(a, b) {
+  return Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
+}
+
+/**
+ * @param {Box} a
+ * @param {Box} b
+ * @returns {Box}
+ */
+function boundsOf(a, b) {
+  const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)];
+  const [right, bottom] = [Math.max(a.x + a.width, b.x + b.width), Math.max(a.y + a.height, b.y + b.height)];
+  return { x, y, width: right - x, height: bottom - y };
 }

@@ -6,7 +6,9 @@
 
 /**
  * @typedef {object} Layout
- * @property {'full' | 'narrow' | 'compact'} density
+ * @property {'rows' | 'grid'} arrangement
+ * @property {{lines: 1 | 2 | 3, width: 'full' | 'narrow' | 'tiny'}} cards how much text a node's card can show
+ * @property {boolean} titled true if the groups have room for their titles
  * @property {number} width
  * @property {number} height larger than the available height if the stage must scroll
  * @property {number} middle the y coordinate between the two rows of nodes
@@ -14,22 +16,38 @@
  * @property {Map<string, Box>} endpoints
  */
 
-const MARGIN = 14;
-const CARD = { maxWidth: 184, fullWidth: 150, minWidth: 96, height: 70, gap: 10 };
-const GROUP = { padding: 10, title: 28, gap: 14, maxWidth: 260, maxHeight: 400, minHeight: 236 };
+const MARGIN = 8;
+const CARD = { maxWidth: 184, fullWidth: 150, minWidth: 96, height: 70, twoLineHeight: 32, gap: 10 };
+const GROUP = { padding: 6, title: 28, gap: 8, maxWidth: 268, maxHeight: 400, minHeight: 236 };
 const CLIENT = { width: 184, minWidth: 110, height: 26, gap: 8, band: 42 };
-const CHIP = { maxWidth: 124, minWidth: 62, maxHeight: 30, minHeight: 19, gap: 7, padding: 4, groupGap: 6 };
+const GRID = { padding: 4, title: 20, gap: 6, maxGap: 30 };
+/** The smallest card in a stage of fixed height, and in one that grows with its content. */
+const MIN_CARD = { fixed: { width: 60, height: 19 }, growing: { width: 96, height: 44 } };
 
 /**
- * Lays out two facing rows of cards with the links between them or, if those do not fit, a grid of compact nodes.
+ * Lays out two facing rows of cards with the links between them or, if those do not fit, a grid of groups.
  * @param {Group[]} groups
  * @param {Client[]} clients
  * @param {number} width
  * @param {number} height
+ * @param {boolean} [grows] true if the page scrolls, so that the stage gets higher instead of shrinking its cards
  * @returns {Layout}
  */
-export function layOut(groups, clients, width, height) {
-  return twoRows(groups, clients, width, height) ?? grid(groups, clients, width, height);
+export function layOut(groups, clients, width, height, grows = false) {
+  return twoRows(groups, clients, width, height)
+    ?? grid(groups, clients, width, height, grows ? MIN_CARD.growing : MIN_CARD.fixed);
+}
+
+/**
+ * @param {number} width
+ * @param {number} height
+ * @returns {Layout['cards']}
+ */
+function cardSizeOf(width, height) {
+  return {
+    lines: height < CARD.twoLineHeight ? 1 : height < CARD.height ? 2 : 3,
+    width: width < CARD.minWidth ? 'tiny' : width < CARD.fullWidth ? 'narrow' : 'full',
+  };
 }
 
 /**
@@ -53,13 +71,13 @@ function twoRows(groups, clients, width, height) {
   const widening = Math.min(GROUP.maxWidth - CARD.maxWidth, spare / groups.length / 2);
   const extraGap = (spare - widening * groups.length) / (groups.length + 1);
   const oneRow = groups.every(group => group.nodes.length === 1);
-  const frameHeight = oneRow ? GROUP.title + CARD.height + GROUP.padding : groupHeight;
+  const frameHeight = oneRow ? GROUP.title + CARD.height + CARD.gap : groupHeight;
   const top = Math.round((height - frameHeight) / (oneRow ? 2.6 : 2));
-  const rowY = [top + GROUP.title, top + groupHeight - GROUP.padding - CARD.height];
+  const rowY = [top + GROUP.title, top + groupHeight - CARD.gap - CARD.height];
   const middle = (rowY[0] + CARD.height + rowY[1]) / 2;
   /** @type {Layout} */
   const layout = {
-    density: cardWidth < CARD.fullWidth ? 'narrow' : 'full', width, height, middle,
+    arrangement: 'rows', cards: cardSizeOf(cardWidth, CARD.height), titled: true, width, height, middle,
     groups: new Map(), endpoints: new Map(),
   };
   let x = MARGIN + extraGap;
@@ -105,55 +123,88 @@ function placeClients(layout, clients, y) {
 }
 
 /**
- * Chooses the number of columns that gives the largest nodes, with one column of nodes for each group.
+ * Chooses the grid with the largest cards, and spreads it over the stage.
  * @param {Group[]} groups
  * @param {Client[]} clients
  * @param {number} width
  * @param {number} height
+ * @param {{width: number, height: number}} minCard
  * @returns {Layout}
  */
-function grid(groups, clients, width, height) {
-  const inner = width - 2 * MARGIN + CHIP.groupGap;
+function grid(groups, clients, width, height, minCard) {
+  const inner = width - 2 * MARGIN + GRID.gap;
   const clientsPerRow = Math.max(1, Math.floor(inner / (CLIENT.minWidth + CLIENT.gap)));
-  const clientRows = Math.ceil(clients.length / clientsPerRow);
-  const clientsHeight = Math.max(1, clientRows) * (CLIENT.height + CLIENT.gap);
-  const frame = 2 * CHIP.padding + CHIP.groupGap;
-  const maxColumns = Math.max(1, Math.min(groups.length, Math.floor(inner / (CHIP.minWidth + frame))));
-  const options = Array.from({ length: maxColumns }, (_, i) => {
-    const rows = chunks(groups, i + 1);
-    const nodeRows = rows.reduce((sum, row) => sum + depthOf(row), 0);
-    const chipWidth = Math.min(CHIP.maxWidth, Math.floor(inner / (i + 1)) - frame);
-    const available = height - clientsHeight - CHIP.groupGap - rows.length * (frame - CHIP.gap);
-    const chipHeight = Math.min(CHIP.maxHeight, Math.floor(available / nodeRows) - CHIP.gap);
-    const score = chipHeight < CHIP.minHeight ? chipHeight - CHIP.minHeight : chipWidth * chipHeight;
-    return { rows, chipWidth, chipHeight: Math.max(CHIP.minHeight, chipHeight), score };
-  });
-  const { rows, chipWidth, chipHeight } = options.reduce((best, option) => option.score >= best.score ? option : best);
+  // One row is always reserved, so that the first client moves nothing.
+  const clientsHeight = Math.max(1, Math.ceil(clients.length / clientsPerRow)) * (CLIENT.height + CLIENT.gap);
+  const available = height - clientsHeight - MARGIN;
+  const { rows, across, title, cardWidth, cardHeight, lines, spare } = gridOptions(groups, inner, available, minCard)
+    .reduce((best, option) => option.score > best.score ? option : best);
 
   /** @type {Layout} */
-  const layout = { density: 'compact', width, height, middle: height / 2, groups: new Map(), endpoints: new Map() };
-  const heightOf = (/** @type {number} */ nodes) => nodes * (chipHeight + CHIP.gap) - CHIP.gap + 2 * CHIP.padding;
-  const used = rows.reduce((sum, row) => sum + heightOf(depthOf(row)) + CHIP.groupGap, 0);
-  const pitch = inner / Math.max(1, rows[0]?.length ?? 1);
-  let y = Math.max(CHIP.groupGap, Math.floor((height - clientsHeight - used) / 2));
+  const layout = {
+    arrangement: 'grid', cards: cardSizeOf(cardWidth, cardHeight), titled: title > 0, width, height,
+    middle: height / 2, groups: new Map(), endpoints: new Map(),
+  };
+  const extraGap = Math.min(GRID.maxGap, Math.floor(spare / lines));
+  const [pitchX, pitchY] = [cardWidth + GRID.gap, cardHeight + GRID.gap + extraGap];
+  const columnWidth = inner / Math.max(1, rows[0]?.length ?? 1);
+  let y = MARGIN + Math.floor((spare - extraGap * (lines - 1)) / 2);
   for (const row of rows) {
+    const rowHeight = title + depthOf(row, across) * pitchY + 2 * GRID.padding;
     row.forEach((group, column) => {
-      const x = Math.round(MARGIN + column * pitch + (pitch - chipWidth - frame) / 2);
-      layout.groups.set(group.key, { x, y, width: chipWidth + 2 * CHIP.padding, height: heightOf(group.nodes.length) });
-      group.nodes.forEach((node, i) => layout.endpoints.set(node.name, {
-        x: x + CHIP.padding, y: y + CHIP.padding + i * (chipHeight + CHIP.gap), width: chipWidth, height: chipHeight,
-      }));
+      const left = MARGIN + (inner - row.length * columnWidth) / 2 + column * columnWidth;
+      const frame = { x: Math.round(left), y, width: Math.floor(columnWidth) - GRID.gap };
+      layout.groups.set(group.key, { ...frame, height: rowHeight - GRID.gap - extraGap });
+      chunks(group.nodes, across).forEach((nodes, line) => nodes.forEach((node, i) => layout.endpoints.set(node.name, {
+        x: Math.round(frame.x + (frame.width - nodes.length * pitchX + GRID.gap) / 2 + i * pitchX),
+        y: y + title + GRID.padding + line * pitchY, width: cardWidth, height: cardHeight,
+      })));
     });
-    y += heightOf(depthOf(row)) + CHIP.groupGap;
+    y += rowHeight;
   }
+  y -= extraGap;
   chunks(clients, clientsPerRow).forEach((row, i) => placeClients(layout, row, y + i * (CLIENT.height + CLIENT.gap)));
   layout.height = Math.max(height, y + clientsHeight);
   return layout;
 }
 
-/** @param {Group[]} row */
-function depthOf(row) {
-  return Math.max(...row.map(group => group.nodes.length));
+/**
+ * Lists the grids that fit the width: each number of groups per row and of cards `across` a group, with and without
+ * titles. A grid that must scroll has a negative score.
+ * @param {Group[]} groups
+ * @param {number} width
+ * @param {number} height
+ * @param {{width: number, height: number}} minCard
+ */
+function gridOptions(groups, width, height, minCard) {
+  const options = [];
+  for (let columns = 1; columns <= Math.max(1, groups.length); columns++) {
+    const rows = chunks(groups, columns);
+    for (let across = 1; across <= Math.max(1, depthOf(groups, 1)); across++) {
+      const cardWidth = Math.min(CARD.maxWidth, Math.floor((width / columns - 2 * GRID.padding) / across) - GRID.gap);
+      if (cardWidth < minCard.width && options.length > 0) break;
+      const lines = Math.max(1, rows.reduce((sum, row) => sum + depthOf(row, across), 0));
+      for (const title of [0, GRID.title]) {
+        const room = height - rows.length * (title + 2 * GRID.padding) - lines * GRID.gap;
+        const cardHeight = Math.max(minCard.height, Math.min(CARD.height, Math.floor(room / lines)));
+        const spare = room - lines * cardHeight;
+        // Titles are worth a fifth of the cards' area, unless the cards are small. A replica belongs below its master.
+        const bonus = (title === 0 ? 1 : cardHeight > CARD.twoLineHeight + 8 ? 1.25 : 0) * (across > 1 ? 0.75 : 1);
+        const score = spare < 0 ? spare : cardWidth * cardHeight * bonus;
+        options.push({ rows, across, title, cardWidth, cardHeight, lines, spare: Math.max(0, spare), score });
+      }
+    }
+  }
+  return options;
+}
+
+/**
+ * Returns the number of lines of cards in the largest group.
+ * @param {Group[]} row
+ * @param {number} across
+ */
+function depthOf(row, across) {
+  return Math.ceil(Math.max(0, ...row.map(group => group.nodes.length)) / across);
 }
 
 /**

@@ -1,10 +1,10 @@
 // The links and partitions to draw for one state and layout. No DOM access.
 import { networkFaults, separates } from '../topology.js';
-import { crossing, curveAlong, curveBetween, separatingLine } from './geometry.js';
+import { crossing, curveAlong, curveBetween, enclosures, separatingLine } from './geometry.js';
 
 /** @import { Plane, State } from '../types.js' */
 /** @import { Curve, Line } from './geometry.js' */
-/** @import { Layout } from './layout.js' */
+/** @import { Box, Layout } from './layout.js' */
 
 /**
  * @typedef {object} Wire The drawn connection between two endpoints, for both directions and all planes.
@@ -21,6 +21,7 @@ import { crossing, curveAlong, curveBetween, separatingLine } from './geometry.j
  * @typedef {object} Network
  * @property {Wire[]} wires
  * @property {Line[]} partitions with the smaller side as side A
+ * @property {Box[]} islands rectangles around the cut-off nodes, because a separating line does not always exist
  * @property {Set<string>} cutOff the endpoints on the smaller side of a partition
  * @property {(from: string, to: string, plane: Plane) => Wire | null} wireBetween
  */
@@ -30,7 +31,7 @@ const MAX_MESH_NODES = 12;
 /** In a large cluster, the server sums a node's bus links into one link with this receiver. */
 const ALL_PEERS = '*';
 const MAX_WIRES = 400;
-const MAX_PARTITION_LINES = 8;
+const MAX_DRAWN_PARTITIONS = 8;
 
 /**
  * @param {State} state
@@ -46,8 +47,11 @@ export function networkOf(state, layout, highlighted) {
     const [smaller, larger] = swap ? [fault.b, fault.a] : [fault.a, fault.b];
     // A line would mislead if the fault leaves a node connected to both sides.
     const complete = state.nodes.every(node => fault.a.has(node.name) || fault.b.has(node.name));
-    const line = complete && i < MAX_PARTITION_LINES ? separatingLine(boxesOf(smaller), boxesOf(larger)) : null;
-    return { fault, smaller, line, complete };
+    const drawn = complete && i < MAX_DRAWN_PARTITIONS;
+    const line = drawn ? separatingLine(boxesOf(smaller), boxesOf(larger)) : null;
+    const others = new Set([...layout.endpoints.keys()].filter(name => !smaller.has(name)));
+    const nodes = new Set(state.nodes.map(node => node.name).filter(name => smaller.has(name)));
+    return { fault, smaller, line, complete, islands: drawn ? enclosures(boxesOf(nodes), boxesOf(others)) : [] };
   });
   const sentinels = new Set(state.nodes.filter(node => node.type === 'sentinel').map(node => node.name));
   const down = new Set(state.nodes.filter(node => node.state === 'down').map(node => node.name));
@@ -88,7 +92,7 @@ export function networkOf(state, layout, highlighted) {
   for (const { a, b } of faults) {
     if (a.size === 1 && b.size === 1) add([...a][0], [...b][0], 'bus');
   }
-  const mesh = layout.density !== 'compact' && state.nodes.length <= MAX_MESH_NODES;
+  const mesh = layout.arrangement === 'rows' && state.nodes.length <= MAX_MESH_NODES;
   for (const node of state.nodes.filter(candidate => mesh || candidate.name === highlighted)) {
     for (const peer of state.nodes) {
       const types = [node.type, peer.type];
@@ -105,6 +109,7 @@ export function networkOf(state, layout, highlighted) {
   return {
     wires: [...wires.values()],
     partitions: cuts.flatMap(cut => cut.line ?? []),
+    islands: cuts.flatMap(cut => cut.islands),
     cutOff: new Set(cuts.flatMap(cut => cut.complete ? [...cut.smaller] : [])),
     wireBetween,
   };

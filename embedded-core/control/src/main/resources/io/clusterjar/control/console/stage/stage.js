@@ -50,14 +50,14 @@ class Stage {
 
   /** @param {HTMLElement} panel */
   constructor(panel) {
-    const [groups, nodes, clients] = [h('div'), h('div'), h('div')];
+    const [groups, islands, nodes, clients] = [h('div'), h('div'), h('div'), h('div')];
     const trafficCanvas = h('canvas', { 'id': 'traffic', 'aria-hidden': true });
-    this.#renderCards = createCards(groups, nodes, clients);
+    this.#renderCards = createCards(groups, islands, nodes, clients);
     this.#updateTraffic = createTraffic(trafficCanvas);
-    this.#stage.append(groups, this.#wireCanvas, trafficCanvas, nodes, clients);
+    this.#stage.append(groups, this.#wireCanvas, trafficCanvas, islands, nodes, clients);
     const partitionButton = h('button', { 'class': 'small', 'aria-haspopup': 'dialog' }, 'Partition…');
     partitionButton.addEventListener('click', () => openPartitionMenu(partitionButton));
-    panel.append(h('div', { class: 'panel-head' }, this.#strip.element, partitionButton),
+    panel.append(h('div', { class: 'panel-head' }, this.#strip.element, this.#strip.caption, partitionButton),
       this.#viewport, this.#footer.element, this.#preview);
     this.#listen();
   }
@@ -98,7 +98,9 @@ class Stage {
     stage.addEventListener('pointerleave', () => this.#highlight(null, null));
     stage.addEventListener('focusin', event => this.#highlight(cardOf(event), null));
     stage.addEventListener('focusout', () => this.#highlight(null, null));
-    new ResizeObserver(() => this.#scene && this.#render(this.#scene.state)).observe(this.#viewport);
+    // Rendering can resize the viewport, which an observer must not do in the same frame.
+    new ResizeObserver(() => requestAnimationFrame(() => this.#scene && this.#render(this.#scene.state)))
+      .observe(this.#viewport);
     window.addEventListener('themechange', () => {
       this.#palette = readPalette();
       this.#draw();
@@ -108,14 +110,20 @@ class Stage {
   /** @param {State} state */
   #render(state) {
     const groups = groupsOf(state);
-    const layout = layOut(groups, state.clients, this.#viewport.clientWidth, this.#viewport.clientHeight);
+    // In a small window, layout.css gives the viewport a minimum height and lets it grow.
+    const minHeight = parseFloat(getComputedStyle(this.#viewport).minHeight);
+    const { clientWidth, clientHeight } = this.#viewport;
+    const layout = layOut(groups, state.clients, clientWidth, minHeight || clientHeight, minHeight > 0);
     const network = networkOf(state, layout, this.#pointer.endpoint);
     this.#scene = { state, layout, network };
     this.#stage.style.height = `${layout.height}px`;
-    setAttributes(this.#stage, { 'data-density': layout.density });
+    setAttributes(this.#stage, {
+      'data-arrangement': layout.arrangement, 'data-titled': layout.titled,
+      'data-lines': layout.cards.lines, 'data-width': layout.cards.width,
+    });
     this.#strip.update(state, groups);
     this.#footer.update(state);
-    this.#renderCards(state, groups, layout, network.cutOff);
+    this.#renderCards(state, groups, layout, network);
     this.#updateTabStop();
     this.#draw();
     return this.#scene;

@@ -37,7 +37,7 @@ export function createTraffic(canvas) {
     const nowMs = performance.now();
     const context = clearCanvas(canvas, view.layout);
     dots = dots.filter(dot => nowMs < dot.startMs + dot.travelMs + (dot.blocked ? STOPPED_MS : 0));
-    for (const dot of dots) drawDot(context, dot, nowMs, view.palette, view.layout.density === 'compact' ? 2.2 : 3.2);
+    for (const dot of dots) drawDot(context, dot, nowMs, view.palette, view.layout.arrangement === 'grid' ? 2.2 : 3.2);
     if (dots.length > 0 && !reducedMotion.matches) frame = requestAnimationFrame(draw);
   }
 

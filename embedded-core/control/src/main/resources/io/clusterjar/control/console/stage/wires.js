@@ -1,6 +1,6 @@
 // Draws links and partition lines. This canvas changes with the state or the pointer, not with every frame.
 import { clearCanvas, drawCross, strokeCurve } from './canvas.js';
-import { pointOn } from './geometry.js';
+import { pointOn, spanOf } from './geometry.js';
 
 /** @import { Palette } from './canvas.js' */
 /** @import { Line } from './geometry.js' */
@@ -9,6 +9,7 @@ import { pointOn } from './geometry.js';
 
 /** With more links than this, idle bus links are drawn fainter. */
 const DENSE_MESH_WIRES = 30;
+const ARROWHEAD_PX = 11;
 
 /**
  * @param {HTMLCanvasElement} canvas
@@ -32,7 +33,7 @@ export function drawWires(canvas, layout, network, palette, pointer) {
       : normal === palette.wire ? meshAlpha : 0.85;
     context.setLineDash(wire.idle || wire.cutAt !== null ? [3, 5] : []);
     strokeCurve(context, wire.curve);
-    if (wire.plane === 'replication' && layout.density !== 'compact') drawArrowhead(context, wire);
+    if (wire.plane === 'replication' && spanOf(wire.curve) >= ARROWHEAD_PX) drawArrowhead(context, wire);
     context.globalAlpha = 1;
     if (wire.cutAt !== null) drawCross(context, pointOn(wire.curve, wire.cutAt), 3.5, palette.bad);
   }
@@ -50,7 +51,7 @@ function drawArrowhead(context, { curve: { control, to } }) {
   context.beginPath();
   context.moveTo(to.x, to.y);
   for (const side of [-0.42, 0.42]) {
-    context.lineTo(to.x - 12 * Math.cos(angle + side), to.y - 12 * Math.sin(angle + side));
+    context.lineTo(to.x - ARROWHEAD_PX * Math.cos(angle + side), to.y - ARROWHEAD_PX * Math.sin(angle + side));
   }
   context.fill();
 }
