@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.action.Shard;
 import io.clusterjar.control.fault.Actions;
 import io.clusterjar.control.fault.Fields;
 import io.clusterjar.control.http.Json;

@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.control.action.Shard;
 import io.clusterjar.control.fault.Expression;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.session.ApiException;

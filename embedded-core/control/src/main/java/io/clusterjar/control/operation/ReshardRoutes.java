@@ -10,6 +10,7 @@ import io.clusterjar.ReshardProgress;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
 import io.clusterjar.SlotRange;
+import io.clusterjar.control.action.Shard;
 import io.clusterjar.control.fault.Actions;
 import io.clusterjar.control.fault.Expression;
 import io.clusterjar.control.fault.FaultVariables;

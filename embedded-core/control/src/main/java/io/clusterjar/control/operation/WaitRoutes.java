@@ -5,6 +5,8 @@ import io.clusterjar.Await;
 import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.ClusterClock;
 import io.clusterjar.ClusterNode;
+import io.clusterjar.control.action.Shard;
+import io.clusterjar.control.action.WaitCondition;
 import io.clusterjar.control.fault.Actions;
 import io.clusterjar.control.fault.Expression;
 import io.clusterjar.control.fault.Fields;

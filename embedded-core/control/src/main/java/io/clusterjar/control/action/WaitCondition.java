@@ -1,11 +1,11 @@
-package io.clusterjar.control.operation;
+package io.clusterjar.control.action;
 
 import io.clusterjar.ClusterNode;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The conditions of {@code POST /v1/await}. */
-enum WaitCondition {
+public enum WaitCondition {
     CLUSTER_OK(Subject.DEPLOYMENT, "every running node reports cluster_state:ok"),
     CONVERGED(Subject.DEPLOYMENT, "the deployment has converged"),
     REPLICATED(Subject.DEPLOYMENT, "the replicas have caught up"),
@@ -39,7 +39,7 @@ enum WaitCondition {
     }
 
     /** Returns the request fields that apply. */
-    List<String> fields() {
+    public List<String> fields() {
         Stream<String> own =
                 switch (subject) {
                     case DEPLOYMENT -> Stream.of();
@@ -52,7 +52,7 @@ enum WaitCondition {
     }
 
     /** Returns the description of the action. {@code nodes} are the request's nodes, in order. */
-    String describe(List<ClusterNode> nodes) {
+    public String describe(List<ClusterNode> nodes) {
         String text = nodes.isEmpty()
                 ? template
                 : template.replace("{node}", nodes.get(0).name())

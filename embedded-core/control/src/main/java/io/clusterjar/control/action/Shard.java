@@ -1,4 +1,4 @@
-package io.clusterjar.control.operation;
+package io.clusterjar.control.action;
 
 import io.clusterjar.Await;
 import io.clusterjar.ClusterNode;
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param java the call that follows {@code await()}
  */
-record Shard(String java, Function<Await, Await.MasterAwait> master) {
-    static final int SLOTS = 16_384;
+public record Shard(String java, Function<Await, Await.MasterAwait> master) {
+    public static final int SLOTS = 16_384;
 
     /** Returns the shard that the one field that is set selects, or empty if none is set. */
-    static Optional<Shard> select(
+    public static Optional<Shard> select(
             Session session, @Nullable String key, @Nullable Integer slot, @Nullable String masterName) {
         if (masterName != null) {
             return Optional.of(named(checkMasterName(session, masterName)));
@@ -38,7 +38,7 @@ record Shard(String java, Function<Await, Await.MasterAwait> master) {
     }
 
     /** Returns the only shard of the deployment, or else the one to which the node belongs. */
-    static Shard implied(Session session, Optional<ClusterNode> node) {
+    public static Shard implied(Session session, Optional<ClusterNode> node) {
         if (session.deployment() instanceof EmbeddedSentinel sentinel) {
             List<String> names = sentinel.masterNames();
             Optional<String> name = names.size() == 1
@@ -60,7 +60,7 @@ record Shard(String java, Function<Await, Await.MasterAwait> master) {
     }
 
     /** Returns the name under which the sentinels monitor a node or its master. */
-    static Optional<String> masterNameOf(EmbeddedSentinel deployment, ClusterNode node) {
+    public static Optional<String> masterNameOf(EmbeddedSentinel deployment, ClusterNode node) {
         ClusterNode master = node.master().orElse(node);
         return deployment.masterNames().stream()
                 .filter(name -> deployment.masterNamed(name) == master)
@@ -68,7 +68,7 @@ record Shard(String java, Function<Await, Await.MasterAwait> master) {
     }
 
     /** Returns the value of the field {@code masterName} if the sentinels monitor it. */
-    static String checkMasterName(Session session, String name) {
+    public static String checkMasterName(Session session, String name) {
         if (!(session.deployment() instanceof EmbeddedSentinel sentinel)) {
             throw Fields.notApplicable("masterName", "a deployment without sentinels");
         }
