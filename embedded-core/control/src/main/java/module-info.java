@@ -9,6 +9,8 @@ module io.clusterjar.control {
 
     exports io.clusterjar.control;
 
+    opens io.clusterjar.control.action to
+            com.fasterxml.jackson.databind;
     opens io.clusterjar.control.client to
             com.fasterxml.jackson.databind;
     opens io.clusterjar.control.demo to

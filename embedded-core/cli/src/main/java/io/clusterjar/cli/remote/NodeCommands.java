@@ -135,6 +135,12 @@ final class NodeCommands {
                 description = "Stop at opened, half-moved, all-moved or taken, until 'heal' finishes the migration.")
         private @Nullable String holdAt;
 
+        @Option(
+                names = "--atomic",
+                order = 7,
+                description = "Migrate atomically (Redis 8.8, Valkey 9.1). Its steps are copied and handoff.")
+        private boolean atomic;
+
         @Override
         void validate() {
             int selections = (slots == null ? 0 : 1) + (key == null ? 0 : 1) + (ranges.isEmpty() ? 0 : 1);
@@ -160,6 +166,7 @@ final class NodeCommands {
             }
             putIfGiven(body, "from", from);
             putIfGiven(body, "holdAt", holdAt);
+            putIfGiven(body, "atomic", atomic);
             return api.post("/v1/reshard", body);
         }
 

@@ -6,21 +6,21 @@ import java.util.stream.Stream;
 
 /** The conditions of {@code POST /v1/await}. */
 public enum WaitCondition {
-    CLUSTER_OK(Subject.DEPLOYMENT, "every running node reports cluster_state:ok"),
-    CONVERGED(Subject.DEPLOYMENT, "the deployment has converged"),
-    REPLICATED(Subject.DEPLOYMENT, "the replicas have caught up"),
-    MASTER_CHANGED(Subject.SHARD_AND_NODE, "another node has replaced {node} as the master"),
-    MASTER_IS(Subject.SHARD_AND_NODE, "{node} is the master"),
-    MASTER_KNOWN(Subject.SHARD, "a running node is the master"),
-    RUNNING(Subject.NODE, "{node} is running"),
-    DOWN(Subject.NODE, "{node} is down"),
-    MASTER(Subject.NODE, "{node} is a master"),
-    REPLICA(Subject.NODE, "{node} is a replica"),
-    REPLICA_OF(Subject.TWO_NODES, "{node} is a replica of {other}"),
-    NODE_CLUSTER_OK(Subject.NODE, "{node} reports cluster_state:ok"),
-    CLUSTER_DOWN(Subject.NODE, "{node} reports cluster_state:fail"),
-    SUSPECTED(Subject.NODE, "a running node marks {node} as PFAIL or FAIL"),
-    SEES_FAILED(Subject.TWO_NODES, "{node} marks {other} as FAIL");
+    CLUSTER_OK(Subject.DEPLOYMENT, "clusterOk", "every running node reports cluster_state:ok"),
+    CONVERGED(Subject.DEPLOYMENT, "converged", "the deployment has converged"),
+    REPLICATED(Subject.DEPLOYMENT, "replicated", "the replicas have caught up"),
+    MASTER_CHANGED(Subject.SHARD_AND_NODE, "isNot", "another node has replaced {node} as the master"),
+    MASTER_IS(Subject.SHARD_AND_NODE, "is", "{node} is the master"),
+    MASTER_KNOWN(Subject.SHARD, "isKnown", "a running node is the master"),
+    RUNNING(Subject.NODE, "isRunning", "{node} is running"),
+    DOWN(Subject.NODE, "isDown", "{node} is down"),
+    MASTER(Subject.NODE, "isMaster", "{node} is a master"),
+    REPLICA(Subject.NODE, "isReplica", "{node} is a replica"),
+    REPLICA_OF(Subject.TWO_NODES, "isReplicaOf", "{node} is a replica of {other}"),
+    NODE_CLUSTER_OK(Subject.NODE, "isClusterOk", "{node} reports cluster_state:ok"),
+    CLUSTER_DOWN(Subject.NODE, "isClusterDown", "{node} reports cluster_state:fail"),
+    SUSPECTED(Subject.NODE, "until", "a running node marks {node} as PFAIL or FAIL"),
+    SEES_FAILED(Subject.TWO_NODES, "seesFailed", "{node} marks {other} as FAIL");
 
     private enum Subject {
         DEPLOYMENT,
@@ -31,11 +31,18 @@ public enum WaitCondition {
     }
 
     private final Subject subject;
+    private final String method;
     private final String template;
 
-    WaitCondition(Subject subject, String template) {
+    WaitCondition(Subject subject, String method, String template) {
+        this.method = method;
         this.subject = subject;
         this.template = template;
+    }
+
+    /** Returns the method of the Java API that waits. */
+    String method() {
+        return method;
     }
 
     /** Returns the request fields that apply. */
@@ -52,7 +59,7 @@ public enum WaitCondition {
     }
 
     /** Returns the description of the action. {@code nodes} are the request's nodes, in order. */
-    public String describe(List<ClusterNode> nodes) {
+    String describe(List<ClusterNode> nodes) {
         String text = nodes.isEmpty()
                 ? template
                 : template.replace("{node}", nodes.get(0).name())

@@ -4,25 +4,19 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.clusterjar.ClientView;
 import io.clusterjar.ServerNode;
-import io.clusterjar.control.export.JavaSource;
-import io.clusterjar.control.export.WriteRun;
 import io.clusterjar.control.export.WriteRun.Outcome;
-import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Durations;
-import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.state.WriterActivity;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Routes for client views, writers and commands. */
@@ -34,7 +28,7 @@ public final class ClientRoutes {
     /** Fits into a socket's send buffer, so sending never blocks, and into a Java string literal. */
     static final int MAX_COMMAND_BYTES = 16 << 10;
 
-    private static final Duration DEFAULT_INTERVAL = Duration.ofMillis(100);
+    static final Duration DEFAULT_INTERVAL = Duration.ofMillis(100);
     private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
     private static final String KEY_DESCRIPTION = "The hash tag of the keys, which are {KEY}:NAME:N. With sentinels, a"
             + " master name selects that master. The default selects the shard that the client is placed with.";
@@ -191,23 +185,13 @@ public final class ClientRoutes {
         Session session = request.session();
         ServerNode node = body.placeWith() == null ? null : session.server("placeWith", body.placeWith());
         ClientView view = view(request);
-        Action action;
         if (node == null) {
             view.placeAlone();
-            action = session.actions()
-                    .add(
-                            "Place client " + view.name() + " on its own",
-                            session.java(view) + ".placeAlone();",
-                            Quoting.cli("client", view.name()));
         } else {
             view.placeWith(node);
             Writers.of(session).writer(view).target(null); // chooses the shard while the node is still in it
-            action = session.actions()
-                    .add(
-                            "Place client " + view.name() + " with " + node.name(),
-                            session.java(view) + ".placeWith(" + session.java(node) + ");",
-                            Quoting.cli("client", view.name(), "--with", node.name()));
         }
+        Action action = session.actions().add(new ClientOperations.Place(view, node));
         return new ClientChanged(describe(session, view), action);
     }
 
@@ -225,13 +209,7 @@ public final class ClientRoutes {
         writers.record(batch);
         int acknowledged = batch.count(Outcome.ACKNOWLEDGED);
         Action action = session.actions()
-                .add(
-                        "Write " + body.count() + (body.count() == 1 ? " key" : " keys") + " as " + view.name() + ": "
-                                + acknowledged + " acknowledged",
-                        batch.runs().stream().map(run -> run.java(session)).collect(Collectors.joining("\n")),
-                        cli(body.key(), "write", view.name(), "--count", String.valueOf(body.count())),
-                        WriteRun.imports(session),
-                        List.of(WriteRun.helper(session)));
+                .add(new ClientOperations.Write(view, body.key(), body.count(), acknowledged, batch.runs()));
         return new WritesSent(
                 acknowledged,
                 batch.count(Outcome.REFUSED),
@@ -254,14 +232,7 @@ public final class ClientRoutes {
         ClientView view = view(request);
         Writers writers = Writers.of(session);
         writers.start(view, writers.writer(view).target(body.key()), interval);
-        Action action = session.actions()
-                .add(
-                        "Start writing as " + view.name() + " every " + Durations.cli(interval),
-                        JavaSource.comment(
-                                "Start a write loop with a client of " + session.java(view) + ".addresses()"),
-                        interval.equals(DEFAULT_INTERVAL)
-                                ? cli(body.key(), "write", view.name(), "--start")
-                                : Json.cli("PUT", "/v1/clients/" + view.name() + "/writer", body));
+        Action action = session.actions().add(new ClientOperations.WriteLoop(view, body.key(), interval));
         return new ClientChanged(describe(session, view), action);
     }
 
@@ -273,11 +244,7 @@ public final class ClientRoutes {
                 .findFirst()
                 .orElseThrow(() -> ApiException.notFound("There is no client " + ApiException.quote(name)));
         Writers.of(session).stop(view);
-        Action action = session.actions()
-                .add(
-                        "Stop writing as " + name,
-                        JavaSource.comment("Stop the write loop of " + name),
-                        Quoting.cli("write", name, "--stop"));
+        Action action = session.actions().add(new ClientOperations.WriteLoop(view, null, null));
         return new ClientChanged(describe(session, view), action);
     }
 
@@ -288,14 +255,6 @@ public final class ClientRoutes {
                     "key=" + ApiException.quote(key) + " must be a hash tag of 1 to " + MAX_KEY_CHARS
                             + " characters without }");
         }
-    }
-
-    private static String cli(@Nullable String key, String... args) {
-        List<String> words = new ArrayList<>(List.of(args));
-        if (key != null) {
-            words.addAll(key.startsWith("-") ? List.of("--key=" + key) : List.of("--key", key));
-        }
-        return Quoting.cli(words);
     }
 
     private static CommandReply run(Request request, RunCommand body) {

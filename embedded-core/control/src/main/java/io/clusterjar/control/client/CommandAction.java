@@ -6,96 +6,101 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.ServerNode;
-import io.clusterjar.control.export.JavaSource;
+import io.clusterjar.control.action.CommandLine;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.session.Action;
-import io.clusterjar.control.session.Quoting;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Session;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Records a command as an action, without its passwords. */
-final class CommandAction {
+/**
+ * A command that ran at a node, without its passwords.
+ *
+ * @param args the words as they were typed, with one character per byte
+ * @param java the Java expression of each word that was sent
+ * @param answered false if the reply was missing or too large
+ * @param expectedError why a replay can get an error reply, or null
+ */
+record CommandAction(
+        ServerNode node,
+        List<String> args,
+        List<Object> java,
+        boolean answered,
+        @Nullable String expectedError) implements Operation {
     private static final String REDACTED = "redacted";
     private static final int MAX_DESCRIPTION_CHARS = 80;
 
-    private CommandAction() {}
-
     static Action record(Session session, ServerNode node, List<String> typed, CommandRunner.Result result) {
-        List<String> args = redact(result.args());
-        List<String> shown = new ArrayList<>(args);
+        List<String> sent = redact(result.args());
+        List<String> shown = new ArrayList<>(sent);
         shown.set(0, typed.get(0));
-        String line = RedisCli.join(shown);
-        String summary =
-                line.length() > MAX_DESCRIPTION_CHARS ? line.substring(0, MAX_DESCRIPTION_CHARS) + "..." : line;
-        boolean binary = !shown.stream().allMatch(CommandAction::isText);
-        List<String> imports = new ArrayList<>();
-        String java;
-        if (!result.answered()) {
-            java = JavaSource.comment("Not repeated, because its reply was missing or too large: " + line);
-        } else {
-            java = statement(session, node, args, binary);
-            if (binary) {
-                imports.add("java.nio.charset.StandardCharsets");
-            }
-            if (result.error() || CommandPolicy.nameOf(args).endsWith("|kill")) {
-                imports.add("io.clusterjar.RedisErrorException");
-                String reason = result.error()
-                        ? "The recorded reply was an error: " + result.text().split(" ", 3)[1]
-                        : "Its target exists only in the recording.";
-                java = "try {\n" + java.indent(4) + "} catch (RedisErrorException e) {\n    "
-                        + JavaSource.comment(reason) + "\n}";
-            }
-        }
-        List<String> cli = new ArrayList<>(List.of("exec", node.name(), "--"));
-        shown.stream().map(CommandAction::text).forEach(cli::add);
-        return session.actions()
-                .add(
-                        "Run " + summary + " at " + node.name(),
-                        java,
-                        binary || line.contains("\\x00")
-                                ? Json.cli("POST", "/v1/nodes/" + node.name() + "/commands", Map.of("line", line))
-                                : Quoting.cli(cli),
-                        imports,
-                        List.of());
+        String error = result.answered() && result.error()
+                ? "The recorded reply was an error: " + result.text().split(" ", 3)[1]
+                : CommandPolicy.nameOf(sent).endsWith("|kill") ? "Its target exists only in the recording." : null;
+        List<Object> java = isBinary(shown)
+                ? sent.stream()
+                        .<Object>map(arg -> Code.of("$.getBytes($.ISO_8859_1)", arg, StandardCharsets.class))
+                        .toList()
+                : expressions(session, sent);
+        return session.actions().add(new CommandAction(node, shown, java, result.answered(), error));
     }
 
-    private static String statement(Session session, ServerNode node, List<String> args, boolean binary) {
-        String target = node instanceof ProxyNode
-                ? "((io.clusterjar.ProxyNode) " + session.java(node) + ")"
-                : session.java(node);
-        String list = String.join(
-                ", ",
-                binary
-                        ? args.stream()
-                                .map(arg -> Quoting.java(arg) + ".getBytes(StandardCharsets.ISO_8859_1)")
-                                .toList()
-                        : expressions(session, args));
-        return binary || node instanceof ProxyNode
-                ? "try (var client = " + target + ".client()) {\n    client.execute" + (binary ? "Bytes(" : "(") + list
-                        + ");\n}"
-                : target + ".execute(" + list + ");";
+    @Override
+    public Forms render() {
+        String line = RedisCli.join(args);
+        String summary =
+                line.length() > MAX_DESCRIPTION_CHARS ? line.substring(0, MAX_DESCRIPTION_CHARS) + "..." : line;
+        String cli = isBinary(args) || line.contains("\\x00")
+                ? Json.cli("POST", "/v1/nodes/" + node.name() + "/commands", Map.of("line", line))
+                : CommandLine.of("exec", node, "--")
+                        .arguments(args.stream().map(CommandAction::text).toList())
+                        .text();
+        Code statement = !answered
+                ? Code.comment("Not repeated, because its reply was missing or too large: " + line)
+                : expectedError == null ? statement() : statement().ignoringErrorReply(expectedError);
+        return new Forms("Run " + summary + " at " + node.name(), cli, statement);
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        if (!answered) {
+            return Set.of(Trait.PREDICTABLE);
+        }
+        return expectedError == null ? Set.of(Trait.RUNS_COMMANDS, Trait.REFUSABLE) : Set.of(Trait.RUNS_COMMANDS);
+    }
+
+    private Code statement() {
+        Code call = Code.of(isBinary(args) ? ".executeBytes($);" : ".execute($);", java);
+        Object target = node instanceof ProxyNode ? Code.of("(($) $)", ProxyNode.class, node) : node;
+        return isBinary(args) || node instanceof ProxyNode
+                ? Code.of("try (var client = $.client()) {\n    client$\n}", target, call)
+                : Code.of("$$", target, call);
     }
 
     /** Returns an expression for each argument. Ports and node IDs differ between runs, so they are looked up. */
-    private static List<String> expressions(Session session, List<String> args) {
+    private static List<Object> expressions(Session session, List<String> args) {
         CommandPolicy policy = new CommandPolicy(session.deployment());
-        List<String> expressions = new ArrayList<>();
+        List<Object> expressions = new ArrayList<>();
         for (int i = 0; i < args.size(); i++) {
             String arg = args.get(i);
             Optional<ClusterNode> addressed = i == 0 ? Optional.empty() : policy.nodeAt(args.get(i - 1), arg);
             if (addressed.isPresent()) {
-                expressions.set(i - 1, session.java(addressed.get()) + ".host()");
-                expressions.add("String.valueOf(" + session.java(addressed.get()) + ".port())");
+                expressions.set(i - 1, Code.of("$.host()", addressed.get()));
+                expressions.add(Code.of("String.valueOf($.port())", addressed.get()));
             } else {
                 expressions.add(session.deployment().nodes().stream()
                         .filter(node -> arg.matches("[0-9a-f]{40}") && node.id().equals(arg))
                         .findFirst()
-                        .map(node -> session.java(node) + ".id()")
-                        .orElseGet(() -> Quoting.java(text(arg))));
+                        .<Object>map(node -> Code.of("$.id()", node))
+                        .orElseGet(() -> text(arg)));
             }
         }
         return expressions;
@@ -120,7 +125,7 @@ final class CommandAction {
         return new String(bytes.getBytes(ISO_8859_1), UTF_8);
     }
 
-    private static boolean isText(String bytes) {
-        return RedisCli.bytesOf(text(bytes)).equals(bytes);
+    private static boolean isBinary(List<String> args) {
+        return !args.stream().allMatch(bytes -> RedisCli.bytesOf(text(bytes)).equals(bytes));
     }
 }

@@ -4,6 +4,8 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.LostWrite;
 import io.clusterjar.LostWrites;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.action.Shard;
+import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -114,70 +116,80 @@ final class Expectations {
      * @param missingNodes the number of nodes that the test does not start
      * @param replicationRaces whether delays decide which writes reach a replica
      */
-    List<String> assertions(long startMs, int missingNodes, boolean replicationRaces) {
-        List<String> lines = new ArrayList<>();
+    List<Code> assertions(long startMs, int missingNodes, boolean replicationRaces) {
+        List<Code> lines = new ArrayList<>();
         if (rolesUncertain || (!state.faults().isEmpty() && isFailoverUndecided(state))) {
-            lines.add(
-                    "// Roles and lost writes are not asserted, because they can differ between runs of this session.");
+            lines.add(Code.comment(
+                    "Roles and lost writes are not asserted, because they can differ between runs of this session."));
         } else {
             replaced.values().forEach(promotion -> addRole(promotion, lines));
             addLostWrites(startMs, replicationRaces, lines);
         }
-        if (lines.stream().allMatch(line -> line.startsWith("//"))) {
-            lines.add("assertEquals(" + (state.nodes().size() - missingNodes) + ", " + session.variable()
-                    + ".nodes().size());");
+        if (lines.stream().allMatch(Code::isComment)) {
+            lines.add(check("assertEquals", state.nodes().size() - missingNodes, Code.of("#.nodes().size()")));
         }
         return lines;
     }
 
-    private void addRole(Promotion promotion, List<String> lines) {
+    private void addRole(Promotion promotion, List<Code> lines) {
+        Shard shard = promotion.shard();
         boolean stillMaster = state.nodes().stream()
                 .anyMatch(node -> node.node() == promotion.winner()
                         && node.master()
-                        && (!promotion.shard().startsWith(".masterOfSlot")
-                                || promotion.shard().endsWith("(" + node.slot() + ")")));
+                        && (shard == null
+                                || shard.by() != Shard.By.SLOT
+                                || shard.value().equals(node.slot())));
         if (!stillMaster || state.nodes().stream().noneMatch(node -> node.node() == promotion.old())) {
             return;
         }
-        if (promotion.shard().isEmpty()) {
-            lines.add("assertTrue(" + session.java(promotion.winner()) + ".isMaster());");
-        } else if (!promotion.shard().startsWith(".masterNamed")
-                || state.masters().containsValue(promotion.winner())) {
-            lines.add("assertNotEquals(" + session.java(promotion.old()) + ", " + session.variable() + promotion.shard()
-                    + ");");
+        if (shard == null) {
+            lines.add(check("assertTrue", Code.of("$.isMaster()", promotion.winner())));
+        } else if (shard.by() != Shard.By.NAME || state.masters().containsValue(promotion.winner())) {
+            lines.add(check("assertNotEquals", promotion.old(), shard.java(Code.of("#"))));
         }
     }
 
-    private void addLostWrites(long startMs, boolean replicationRaces, List<String> lines) {
+    private void addLostWrites(long startMs, boolean replicationRaces, List<Code> lines) {
         RedisDeployment deployment = session.deployment();
         if (!deployment.recordsRequests()) {
-            lines.add("// Lost writes are not asserted, because the deployment did not record requests.");
+            lines.add(Code.comment("Lost writes are not asserted, because the deployment did not record requests."));
             return;
         }
         LostWrites all = deployment.lostWrites();
         List<LostWrite> lost = all.stream()
                 .filter(write -> write.acknowledgedAt().toMillis() >= startMs)
                 .toList();
-        String lostWrites = session.variable() + ".lostWrites()";
+
         if (lost.isEmpty() && all.isComplete() && !lossUncertain && !(replicationRaces && !replaced.isEmpty())) {
-            lines.add("assertEquals(List.of(), " + lostWrites + ");");
+            lines.add(check("assertEquals", Code.of("$.of()", List.class), Code.of("#.lostWrites()")));
         } else if (!lost.isEmpty() && all.isComplete() && outcomes.losesExactly(lost, replaced.keySet())) {
-            if (!state.converged() || !state.networkHealthy()) {
-                lines.add(session.variable() + ".await().fastForward().until(\"writes are lost\", () -> " + lostWrites
-                        + ".size() >= " + lost.size() + ");");
-            }
-            lines.add("assertEquals(" + lost.size() + ", " + lostWrites + ".size());");
+            awaitLoss(Code.of("#.lostWrites().size() >= $", lost.size()), lines);
+            lines.add(check("assertEquals", lost.size(), Code.of("#.lostWrites().size()")));
         } else if (!replicationRaces && lost.stream().anyMatch(this::isCertain)) {
-            if (!state.converged() || !state.networkHealthy()) {
-                lines.add(session.variable() + ".await().fastForward().until(\"writes are lost\", () -> !" + lostWrites
-                        + ".isEmpty());");
-            }
-            lines.add("assertFalse(" + lostWrites + ".isEmpty(), \"the recording lost " + lost.size()
-                    + " acknowledged writes\");");
+            awaitLoss(Code.of("!#.lostWrites().isEmpty()"), lines);
+            lines.add(check(
+                    "assertFalse",
+                    Code.of("#.lostWrites().isEmpty()"),
+                    "the recording lost " + lost.size() + " acknowledged writes"));
         } else {
-            lines.add("// The recording lost " + lost.size()
-                    + " acknowledged writes. That depends on timing, so it is not asserted.");
+            lines.add(Code.comment("The recording lost " + lost.size()
+                    + " acknowledged writes. That depends on timing, so it is not asserted."));
         }
+    }
+
+    private void awaitLoss(Code condition, List<Code> lines) {
+        if (!state.converged() || !state.networkHealthy()) {
+            lines.add(Code.of("#.await().fastForward().until($, () -> $);", "writes are lost", condition));
+        }
+    }
+
+    /** Returns the call of a method of JUnit's {@code Assertions}. */
+    static Code assertion(String method, Object... arguments) {
+        return Code.of("$($)", new Code.StaticMethod("org.junit.jupiter.api.Assertions", method), List.of(arguments));
+    }
+
+    private static Code check(String method, Object... arguments) {
+        return assertion(method, arguments).plus(";");
     }
 
     /** Key numbers are reused, so the time must match as well. */

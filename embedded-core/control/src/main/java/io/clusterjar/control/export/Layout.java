@@ -2,39 +2,36 @@ package io.clusterjar.control.export;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tidies the statements of an exported test: removes unused fault variables and wraps long lines. */
+/** Wraps the long lines of an exported test. */
 final class Layout {
     /** 120 columns without the indentation of the test's body. */
     static final int WIDTH = 108;
 
     private static final String CONTINUATION = " ".repeat(8);
-    private static final Pattern FAULT = Pattern.compile("^\\w+ (fault\\d+) = ");
+    private static final Pattern LITERAL_OR_COMMENT = Pattern.compile("\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|//.*");
 
     private Layout() {}
 
-    static List<String> tidy(List<String> lines) {
-        String code = Statements.code(String.join("\n", lines));
+    static List<String> wrap(List<String> lines) {
         List<String> result = new ArrayList<>();
-        for (String line : lines) {
-            Matcher fault = FAULT.matcher(line);
-            boolean unused = fault.find()
-                    && Pattern.compile("\\b" + fault.group(1) + "\\b")
-                                    .matcher(code)
-                                    .results()
-                                    .count()
-                            == 1;
-            wrap(unused ? line.substring(fault.end()) : line, result);
-        }
+        lines.forEach(line -> wrap(line, result));
         return result;
+    }
+
+    /** Returns a line of the same length in which string literals and the text of a comment are underscores. */
+    private static String masked(String line) {
+        return LITERAL_OR_COMMENT
+                .matcher(line)
+                .replaceAll(text -> (text.group().startsWith("//") ? "//" : "__")
+                        + "_".repeat(text.group().length() - 2));
     }
 
     private static void wrap(String line, List<String> result) {
         String indent = " ".repeat(line.length() - line.stripLeading().length());
         String rest = line;
-        int comment = Statements.masked(line).indexOf("//");
+        int comment = masked(line).indexOf("//");
         if (line.length() > WIDTH && comment > indent.length()) {
             result.add(indent + line.substring(comment));
             rest = line.substring(0, comment).stripTrailing();
@@ -51,7 +48,7 @@ final class Layout {
         if (line.length() <= WIDTH) {
             return 0;
         }
-        String code = Statements.masked(line);
+        String code = masked(line);
         int best = 0;
         int bestDepth = Integer.MAX_VALUE;
         int depth = 0;

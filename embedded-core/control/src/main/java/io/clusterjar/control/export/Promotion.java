@@ -1,34 +1,33 @@
 package io.clusterjar.control.export;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.control.session.Quoting;
-import io.clusterjar.control.session.Session;
+import io.clusterjar.control.action.Shard;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replica that has replaced its master.
  *
- * @param shard the call that names the shard on a deployment and on its {@code await()}; empty without cluster mode
- *     and sentinels
+ * @param shard the shard, or null without cluster mode and sentinels
  * @param rivals the other replicas of the old master
  */
-record Promotion(ClusterNode old, ClusterNode winner, String shard, List<ClusterNode> rivals) {
+record Promotion(
+        ClusterNode old, ClusterNode winner, @Nullable Shard shard, List<ClusterNode> rivals) {
     /** Finds the promotions in a series of snapshots. */
     static final class Detector {
-        private final Session session;
+        private final TopologyStrategy topology;
 
         /** The last known master of each replica. It survives the time in which a node is down. */
         private final Map<ClusterNode, ClusterNode> follows = new HashMap<>();
 
         private final Map<String, ClusterNode> monitored = new HashMap<>();
 
-        Detector(Session session) {
-            this.session = session;
+        Detector(TopologyStrategy topology) {
+            this.topology = topology;
         }
 
         /** Returns the promotions since the previous snapshot. */
@@ -37,15 +36,21 @@ record Promotion(ClusterNode old, ClusterNode winner, String shard, List<Cluster
             state.masters().forEach((name, master) -> {
                 ClusterNode old = monitored.put(name, master);
                 if (old != null && old != master) {
-                    found.add(promotion(state, old, master, ".masterNamed(" + Quoting.java(name) + ")"));
+                    found.add(promotion(state, old, master, new Shard(Shard.By.NAME, name, false)));
                 }
             });
-            boolean sentinels = session.deployment() instanceof EmbeddedSentinel;
-            boolean cluster = session.deployment() instanceof EmbeddedCluster;
+
             for (Snapshot.Node node : state.nodes()) {
                 ClusterNode old = follows.get(node.node());
-                if (!sentinels && old != null && node.master() && (!cluster || node.slot() >= 0)) {
-                    found.add(promotion(state, old, node.node(), cluster ? ".masterOfSlot(" + node.slot() + ")" : ""));
+                if (topology.masterNames().isEmpty()
+                        && old != null
+                        && node.master()
+                        && (!topology.hasSlots() || node.slot() >= 0)) {
+                    found.add(promotion(
+                            state,
+                            old,
+                            node.node(),
+                            topology.hasSlots() ? new Shard(Shard.By.SLOT, node.slot(), false) : null));
                 }
             }
             for (Snapshot.Node node : state.nodes()) {
@@ -58,7 +63,7 @@ record Promotion(ClusterNode old, ClusterNode winner, String shard, List<Cluster
             return found;
         }
 
-        private Promotion promotion(Snapshot state, ClusterNode old, ClusterNode winner, String shard) {
+        private Promotion promotion(Snapshot state, ClusterNode old, ClusterNode winner, @Nullable Shard shard) {
             return new Promotion(
                     old,
                     winner,

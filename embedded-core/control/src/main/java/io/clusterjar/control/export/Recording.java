@@ -1,7 +1,11 @@
 package io.clusterjar.control.export;
 
 import io.clusterjar.ClientView;
+import io.clusterjar.control.action.Advance;
+import io.clusterjar.control.action.Wait;
 import io.clusterjar.control.session.Action;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.SessionState;
 import java.util.ArrayList;
@@ -24,7 +28,7 @@ public final class Recording implements SessionState {
     record Observed(Snapshot state) implements Entry {}
 
     /** An action. {@code interleaved} is true if it is a wait or advance during which other entries were made. */
-    record Acted(Action action, boolean interleaved) implements Entry {}
+    record Acted(Operation operation, boolean interleaved) implements Entry {}
 
     /** Writes of a built-in writer. Those that are not continuous are part of an action's Java. */
     record Wrote(WriteRun run, boolean continuous) implements Entry {}
@@ -34,7 +38,7 @@ public final class Recording implements SessionState {
      *
      * @param setup statements for what the API had set up before the recording started
      */
-    record Contents(Shape shape, List<String> setup, List<Entry> entries, boolean overflowed) {}
+    record Contents(Shape shape, List<Code> setup, List<Entry> entries, boolean overflowed) {}
 
     private final Session session;
     private final List<Entry> entries = new ArrayList<>();
@@ -42,7 +46,7 @@ public final class Recording implements SessionState {
     /** The latest run of each continuous writer, unless an action has followed it. */
     private final Map<String, Wrote> openRuns = new HashMap<>();
 
-    private final List<String> setup = new ArrayList<>();
+    private final List<Code> setup = new ArrayList<>();
     private @Nullable Shape shape;
     private long lastActionId;
     private boolean overflowed;
@@ -59,7 +63,7 @@ public final class Recording implements SessionState {
     /** Appends the current state, and returns that entry. */
     synchronized Observed observe() {
         if (shape == null) {
-            shape = Shape.of(session.deployment());
+            shape = Shape.of(session.topology());
         }
         Observed observed = new Observed(Snapshot.of(session));
         add(entries.size(), observed);
@@ -79,12 +83,12 @@ public final class Recording implements SessionState {
             entries.remove(start);
         }
         for (Action action : actions) {
-            boolean passive = Statements.isWait(action) || Statements.isAdvance(action);
+            boolean passive = action.operation() instanceof Wait || action.operation() instanceof Advance;
             int index = entries.size();
             while (!passive && start >= 0 && index > start + 1 && !(entries.get(index - 1) instanceof Acted)) {
                 index--;
             }
-            add(index, new Acted(action, passive && start >= 0 && index > start + 1));
+            add(index, new Acted(action.operation(), passive && start >= 0 && index > start + 1));
             lastActionId = action.id();
         }
         if (!actions.isEmpty() && !session.deployment().isClosed()) {
@@ -148,8 +152,7 @@ public final class Recording implements SessionState {
         session.actions().clear();
         afterReset();
         for (ClientView view : session.clientViews()) {
-            view.placedWith()
-                    .ifPresent(node -> setup.add(session.java(view) + ".placeWith(" + session.java(node) + ");"));
+            view.placedWith().ifPresent(node -> setup.add(Code.of("$.placeWith($);", view, node)));
         }
     }
 

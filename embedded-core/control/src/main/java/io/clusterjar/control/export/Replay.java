@@ -1,18 +1,22 @@
 package io.clusterjar.control.export;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.control.session.Action;
-import io.clusterjar.control.session.Durations;
-import io.clusterjar.control.session.Quoting;
+import io.clusterjar.ProxyNode;
+import io.clusterjar.control.action.Advance;
+import io.clusterjar.control.action.ClockChange;
+import io.clusterjar.control.action.Shard;
+import io.clusterjar.control.action.Wait;
+import io.clusterjar.control.action.WaitCondition;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
+import io.clusterjar.control.session.Operation.Trait;
 import io.clusterjar.control.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Turns a recording into the statements of a test: its actions, the cluster time between them, waits for what happened
@@ -22,18 +26,12 @@ final class Replay {
     /** Shorter gaps are carried over to the next one. */
     private static final long MIN_GAP_MS = 10;
 
-    private static final String DELAYS = "latency|loss|bandwidth|flaky|slice|delay";
-    private static final String RANDOM_FAULTS = "loss|flaky|share";
-    private static final String TOPOLOGY_CHANGES = "reshard|rebalance|addMaster|addReplica|removeNode|failover";
-    private static final Pattern DECLARATION = Pattern.compile("^\\w+ (\\w+) = ");
-
-    /** How {@link Session#java} refers to a proxy. */
-    private static final String PROXY_LOOKUP = ".servers().stream()";
+    private static final Code BLANK = Code.of("");
 
     private final Session session;
     private final Recording.Contents recording;
-    private final List<String> lines = new ArrayList<>();
-    private final Set<String> missingVariables = new HashSet<>();
+    private final List<Code> lines = new ArrayList<>();
+    private final Set<Code.Variable> missingVariables = new HashSet<>();
     private final Set<ClusterNode> demoted = new HashSet<>();
     private final Promotion.Detector promotions;
     private final Expectations expectations;
@@ -69,28 +67,28 @@ final class Replay {
         beforeFault = state;
         startMs = state.timeMs();
         replayedMs = startMs;
-        promotions = new Promotion.Detector(session);
-        outcomes = new WriteOutcomes(session, recording.shape(), state);
+        promotions = new Promotion.Detector(session.topology());
+        outcomes = new WriteOutcomes(session.topology(), recording.shape(), state);
         expectations = new Expectations(session, recording.shape().detectionMs(), state, outcomes);
-        frozen = !anyActionCalls(DELAYS + "|" + TOPOLOGY_CHANGES);
+        frozen = !anyActionHas(Trait.DELAYS) && !anyActionHas(Trait.CHANGES_TOPOLOGY);
         if (!frozen) {
             outcomes.giveUp();
         }
     }
 
     /** Returns the statements, one per line. */
-    static List<String> of(Session session, Recording.Contents recording) {
+    static List<Code> of(Session session, Recording.Contents recording) {
         return new Replay(session, recording).write();
     }
 
-    private List<String> write() {
+    private List<Code> write() {
         if (!state.faults().isEmpty() || !recording.shape().exact()) {
             diverge("The recording started after faults or changes that this test does not repeat.");
         }
         if (frozen) {
-            lines.add(session.variable() + ".clock().freeze(); // time passes only where this test advances it");
+            lines.add(Code.of("#.clock().freeze(); // time passes only where this test advances it"));
         } else if (state.frozen()) {
-            lines.add(session.variable() + ".clock().freeze();");
+            lines.add(Code.of("#.clock().freeze();"));
         }
         recording.setup().stream().filter(this::canRepeat).forEach(lines::add);
         List<Recording.Entry> entries = recording.entries();
@@ -99,13 +97,13 @@ final class Replay {
             if (entry instanceof Recording.Observed observed) {
                 observe(observed.state(), entries.subList(i, entries.size()));
             } else if (entry instanceof Recording.Acted action) {
-                act(action.action(), action.interleaved());
+                act(action.operation(), action.interleaved());
             } else if (entry instanceof Recording.Wrote wrote) {
                 repeatWrites(wrote.run(), wrote.continuous());
             }
         }
         boolean running = snapshots().stream().anyMatch(at -> !at.faults().isEmpty() && !at.frozen());
-        lines.add("");
+        lines.add(BLANK);
         lines.addAll(expectations.assertions(
                 startMs,
                 (int) state.nodes().stream()
@@ -114,7 +112,7 @@ final class Replay {
                                 .missingNodes()
                                 .contains(node.node().name()))
                         .count(),
-                running && anyActionCalls(DELAYS)));
+                running && anyActionHas(Trait.DELAYS)));
         return lines;
     }
 
@@ -123,13 +121,13 @@ final class Replay {
         expectations.onWrites(run);
         boolean determined = outcomes.onWrites(run, continuous);
         unsettled |= run.node() != null;
-        String java = run.java(session);
+        Code java = run.java();
         if (continuous && run.node() != null && canRepeat(java)) {
-            lines.add("");
-            lines.add(JavaSource.comment(run.client().name() + " writes continuously"));
+            lines.add(BLANK);
+            lines.add(Code.comment(run.client().name() + " writes continuously"));
             lines.add(java);
         } else if (!continuous && determined && lines.lastIndexOf(java) >= actionLine) {
-            lines.set(lines.lastIndexOf(java), run.assertion(session));
+            lines.set(lines.lastIndexOf(java), run.assertion());
         }
     }
 
@@ -140,97 +138,75 @@ final class Replay {
                 .toList();
     }
 
-    private boolean anyActionCalls(String methods) {
+    private boolean anyActionHas(Trait trait) {
         return recording.entries().stream()
                 .anyMatch(entry -> entry instanceof Recording.Acted step
-                        && Statements.calls(step.action().java(), methods));
+                        && step.operation().traits().contains(trait));
     }
 
-    private void act(Action action, boolean interleaved) {
-        String java = action.java();
+    private void act(Operation operation, boolean interleaved) {
         acted = true;
-        if (java.equals(session.variable() + ".reset();")) {
-            return; // the recording starts with it
-        }
-        outcomes.onAction(action);
-        List<String> statements = java.lines()
-                .filter(line -> !setsClockRate(line))
-                .map(this::adapt)
-                .toList();
-        if (statements.isEmpty()
-                || action.description().matches("(Start|Stop) writing as .*")
-                || (interleaved && Statements.isAdvance(action))) {
+        Set<Trait> traits = operation.traits();
+        if (traits.contains(Trait.IMPLIED) || (interleaved && operation instanceof Advance)) {
             return; // the test repeats the resulting writes and gaps instead
         }
-        if (Statements.isWait(action) && statements.equals(List.of(lastLine()))) {
+        outcomes.onAction(operation);
+        Operation.Forms forms = adapt(operation).render();
+        List<Code> statements = forms.java();
+        if (statements.isEmpty()) {
+            return;
+        }
+        if (operation instanceof Wait && statements.equals(List.of(lastLine()))) {
             timeCovered = true;
             return;
         }
-        lines.add("");
+        lines.add(BLANK);
         actionLine = lines.size();
-        lines.add(JavaSource.comment(action.description()));
-        if (!canRepeat(java)) {
-            Matcher declaration = DECLARATION.matcher(java);
-            if (declaration.find()) {
-                missingVariables.add(declaration.group(1));
-            }
+        lines.add(Code.comment(forms.description()));
+        if (!statements.stream().allMatch(this::canRepeat)) {
+            statements.forEach(statement -> statement.declared().ifPresent(missingVariables::add));
             diverge("Not repeated, because it concerns a proxy or node that this test does not start.");
             return;
         }
-        if (Statements.calls(java, RANDOM_FAULTS)) {
+        if (traits.contains(Trait.RANDOM)) {
             diverge("This fault is random, so the test does not wait for its recorded consequences.");
         }
-        if (Statements.calls(java, "execute|executeBytes")) {
+        if (traits.contains(Trait.RUNS_COMMANDS)) {
             expectations.onPossibleWrite();
             unsettled = true;
+            changedByAction = true;
         }
-        timeCovered |= !Statements.code(java).isBlank();
-        changedByAction |= Statements.calls(java, "execute|failover");
-        if (Statements.code(java).contains("POWER_LOSS") && recording.shape().persists()) {
+        if (traits.contains(Trait.LOSES_UNSYNCED_DATA) && recording.shape().persists()) {
             expectations.onUnsyncedData();
         }
-        boolean mayBeRefused = !state.faults().isEmpty() || !state.converged() || diverged;
-        if (mayBeRefused && Statements.code(java).matches(".*\\.execute\\(.*")) {
-            lines.addAll(List.of(
-                    "try {",
-                    "    " + java,
-                    "} catch (RedisErrorException e) {",
-                    "    // Succeeded in the recording, but when a node refuses commands varies between runs.",
-                    "}"));
-            return;
+        timeCovered |= !statements.stream().allMatch(Code::isComment);
+        boolean mayBeRefused =
+                traits.contains(Trait.REFUSABLE) && (!state.faults().isEmpty() || !state.converged() || diverged);
+        String reason = "Succeeded in the recording, but when a node refuses commands varies between runs.";
+        statements.forEach(statement -> lines.add(mayBeRefused ? statement.ignoringErrorReply(reason) : statement));
+    }
+
+    private boolean canRepeat(Code java) {
+        return java.operands()
+                .noneMatch(operand -> operand instanceof ProxyNode
+                        || (operand instanceof Code.Variable variable && missingVariables.contains(variable))
+                        || (operand instanceof ClusterNode node
+                                && recording.shape().missingNodes().contains(node.name())));
+    }
+
+    /** Makes an operation independent of real time. The test replaces a clock's rate by the recorded time. */
+    private Operation adapt(Operation operation) {
+        if (operation instanceof ClockChange change) {
+            return new ClockChange(frozen ? null : change.frozen(), null);
         }
-        lines.addAll(statements);
-    }
-
-    private boolean canRepeat(String java) {
-        String code = Statements.code(java);
-        return !code.contains(PROXY_LOOKUP)
-                && missingVariables.stream().noneMatch(name -> Pattern.compile("\\b" + name + "\\b")
-                        .matcher(code)
-                        .find())
-                && recording.shape().missingNodes().stream()
-                        .noneMatch(name -> java.contains(".node(" + Quoting.java(name)));
-    }
-
-    /** Returns true for a statement that the test replaces by advancing the clock by the recorded time. */
-    private boolean setsClockRate(String line) {
-        String clock = session.variable() + ".clock().";
-        return line.startsWith(clock + "speed(") || (frozen && line.matches(Pattern.quote(clock) + "(un)?freeze.*"));
-    }
-
-    /** Makes a wait independent of real time. */
-    private String adapt(String line) {
-        String await = session.variable() + ".await()";
-        return line.startsWith(await) && !Statements.calls(line, "fastForward")
-                ? await + ".fastForward()" + line.substring(await.length())
-                : line;
+        return operation instanceof Wait wait ? wait.fastForwarded() : operation;
     }
 
     private void diverge(String reason) {
         diverged = true;
         expectations.giveUp();
         outcomes.giveUp();
-        lines.add(JavaSource.comment(reason));
+        lines.add(Code.comment(reason));
     }
 
     private void observe(Snapshot next, List<Recording.Entry> rest) {
@@ -249,8 +225,8 @@ final class Replay {
             if (expectations.onPromotion(promotion, next, changedByAction) && !diverged) {
                 await(promotion, rest);
             } else {
-                lines.add("// In the recording, " + promotion.winner().name() + " replaced "
-                        + promotion.old().name() + ".");
+                lines.add(Code.comment("In the recording, " + promotion.winner().name() + " replaced "
+                        + promotion.old().name() + "."));
             }
         }
         if (injected) {
@@ -276,7 +252,7 @@ final class Replay {
         } else {
             lastGapMs = gapMs;
         }
-        lines.add(session.variable() + ".clock().advance(" + Durations.java(Duration.ofMillis(lastGapMs)) + ");");
+        lines.add(new Advance(Duration.ofMillis(lastGapMs)).java());
         gapEnd = lines.size();
     }
 
@@ -287,13 +263,16 @@ final class Replay {
         for (ClusterNode rival : rivals) {
             lines.add(
                     faultLine,
-                    setEligible(rival, false) + " // so that "
-                            + promotion.winner().name() + " wins");
+                    setEligible(rival, false)
+                            .plus(
+                                    " $",
+                                    Code.comment("so that " + promotion.winner().name() + " wins")));
         }
+        Shard shard = promotion.shard();
         await(
-                promotion.shard().isEmpty()
-                        ? ".node(" + session.java(promotion.winner()) + ").isMaster()"
-                        : promotion.shard() + ".isNot(" + session.java(promotion.old()) + ")");
+                shard == null
+                        ? Wait.until(WaitCondition.MASTER, promotion.winner())
+                        : Wait.untilReplaced(shard, promotion.old()));
         rivals.forEach(rival -> lines.add(setEligible(rival, true)));
         demoted.add(promotion.old());
         unsettled = true;
@@ -307,54 +286,61 @@ final class Replay {
     private boolean isNamedLater(Promotion promotion, List<Recording.Entry> rest) {
         List<ClusterNode> candidates = new ArrayList<>(promotion.rivals());
         candidates.add(promotion.winner());
-        return rest.stream().anyMatch(entry -> {
-            String java = entry instanceof Recording.Acted step
-                    ? step.action().java()
-                    : entry instanceof Recording.Wrote wrote ? wrote.run().java(session) : "";
-            return candidates.stream().map(session::java).anyMatch(java::contains);
-        });
+        return rest.stream()
+                .flatMap(entry -> entry instanceof Recording.Acted step
+                        ? step.operation().render().java().stream()
+                        : entry instanceof Recording.Wrote wrote
+                                ? Stream.of(wrote.run().java())
+                                : Stream.empty())
+                .flatMap(Code::operands)
+                .anyMatch(candidates::contains);
     }
 
-    private String setEligible(ClusterNode replica, boolean eligible) {
-        String setting = session.deployment() instanceof EmbeddedCluster
-                ? "\"cluster-replica-no-failover\", " + (eligible ? "\"no\"" : "\"yes\"")
-                : "\"replica-priority\", " + (eligible ? "\"100\"" : "\"0\"");
-        return session.java(replica) + ".execute(\"CONFIG\", \"SET\", " + setting + ");";
+    private Code setEligible(ClusterNode replica, boolean eligible) {
+        return Code.of("$.execute($);", replica, session.topology().allowPromotion(eligible));
     }
 
     private void awaitRecovery(Snapshot next) {
-        boolean awaited =
-                next.converged() && next.networkHealthy() && lastLine().endsWith(".converged();");
+        boolean awaited = next.converged()
+                && next.networkHealthy()
+                && lastLine().equals(Wait.until(WaitCondition.CONVERGED).java());
         for (Snapshot.Node node : next.nodes()) {
             if (node.running() && !node.master() && demoted.remove(node.node()) && !awaited) {
-                await(".node(" + session.java(node.node()) + ").isReplica()");
+                awaitDemotion(node);
             }
         }
         if (!next.networkHealthy()) {
             unsettled = true;
         } else if (next.converged() && (unsettled || !state.converged())) {
-            await(".converged()");
+            await(Wait.until(WaitCondition.CONVERGED));
             unsettled = false;
         } else if (next.clusterOk() && !state.clusterOk() && next.faults().isEmpty()) {
-            await(".clusterOk()");
+            await(Wait.until(WaitCondition.CLUSTER_OK));
         }
     }
 
+    private void awaitDemotion(Snapshot.Node node) {
+        Wait following =
+                node.follows() == null ? null : Wait.until(WaitCondition.REPLICA_OF, node.node(), node.follows());
+        await(
+                following != null && following.java().equals(lastLine())
+                        ? following
+                        : Wait.until(WaitCondition.REPLICA, node.node()));
+    }
+
     /** Adds a wait, unless the preceding statement is the same one. */
-    private void await(String condition) {
-        String statement = session.variable() + ".await().fastForward()" + condition + ";";
+    private void await(Wait wait) {
         outcomes.onWait();
-        if (!lastLine().equals(statement)
-                && !lastLine().startsWith(statement.replace("isReplica();", "isReplicaOf("))) {
-            lines.add(statement);
+        if (!lastLine().equals(wait.java())) {
+            lines.add(wait.java());
         }
     }
 
     /** Returns the last line. A gap does not count while the deployment is healthy, because it changes nothing. */
-    private String lastLine() {
+    private Code lastLine() {
         boolean idle =
                 gapEnd == lines.size() && state.converged() && state.faults().isEmpty();
         int index = lines.size() - (idle ? 2 : 1);
-        return index < 0 ? "" : lines.get(index);
+        return index < 0 ? BLANK : lines.get(index);
     }
 }

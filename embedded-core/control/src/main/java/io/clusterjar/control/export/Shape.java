@@ -2,36 +2,33 @@ package io.clusterjar.control.export;
 
 import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedRedis;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.SentinelNode;
-import io.clusterjar.control.session.Durations;
-import io.clusterjar.control.session.Quoting;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The deployment at the start of a recording.
  *
- * @param type the simple name of the deployment's class
+ *
  * @param calls the builder calls that start an equal deployment, without credentials or files
+ * @param config the parameters that differ from their defaults
  * @param detectionMs the time after which a fault starts to have consequences, such as a failover or refused writes
  * @param notes what the builder calls do not reproduce
  * @param missingNodes the names of added nodes, which the builder calls do not start
  * @param exact whether the nodes and roles are those of a new deployment
  */
 record Shape(
-        String type,
-        List<String> calls,
+        List<Code> calls,
+        Map<String, String> config,
         long detectionMs,
         List<String> notes,
         List<String> missingNodes,
@@ -49,87 +46,92 @@ record Shape(
 
     private static final long DEFAULT_DETECTION_MS = 15_000;
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
-    private static final long DEFAULT_DATABASES = 16;
 
-    static Shape of(RedisDeployment deployment) {
-        List<String> calls = new ArrayList<>();
+    static Shape of(TopologyStrategy topology) {
+        RedisDeployment deployment = topology.deployment();
         List<String> notes = new ArrayList<>();
         List<ClusterNode> nodes = deployment.nodes();
-        int masters = deployment instanceof EmbeddedSentinel sentinels
-                ? sentinels.masterNames().size()
-                : Math.max(1, (int) nodes.stream().filter(ClusterNode::isMaster).count());
-        String names = deployment instanceof EmbeddedSentinel sentinels
-                ? sentinels.masterNames().stream().map(Quoting::java).collect(Collectors.joining(", "))
-                : String.valueOf(masters);
-        calls.add(".masters(" + names + ")");
-        calls.add(".replicas(" + (nodes.size() / masters - 1) + ")");
-        // The seed determines the node IDs, which decide replica migration and a sentinel's choice of replica.
-        calls.add(".seed(" + deployment.timeline().seed() + "L)");
+        List<String> names = topology.masterNames();
+        int masters = names.isEmpty()
+                ? Math.max(1, (int) nodes.stream().filter(ClusterNode::isMaster).count())
+                : names.size();
+        List<Code> calls = new ArrayList<>(List.of(
+                Code.of(".masters($)", names.isEmpty() ? masters : names),
+                Code.of(".replicas($)", nodes.size() / masters - 1),
+                // The seed determines the node IDs, which decide replica migration and a sentinel's choice of replica.
+                Code.of(".seed(" + deployment.timeline().seed() + "L)")));
         int started = nodes.size() / masters * masters;
         List<String> missing = nodes.stream()
                 .map(ClusterNode::name)
                 .filter(name -> Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) > started)
                 .toList();
         boolean exact = missing.isEmpty() && nodes.subList(0, masters).stream().allMatch(ClusterNode::isMaster);
+
         Map<String, String> config = Map.of();
         ClusterNode sample =
                 nodes.stream().filter(ClusterNode::isRunning).findFirst().orElse(null);
         if (sample != null) {
-            calls.add(".version(ServerVersion." + sample.version().name() + ")");
+            calls.add(Code.of(".version($)", sample.version()));
             config = read(deployment, () -> sample.execute("CONFIG", "GET", "*"), notes);
         }
-        long detectionMs = deployment instanceof EmbeddedSentinel sentinels
-                ? addSentinels(sentinels, calls, notes)
-                : deployment instanceof EmbeddedCluster
-                        ? number(config, "cluster-node-timeout", DEFAULT_DETECTION_MS)
-                        : DEFAULT_DETECTION_MS;
+        long detectionMs =
+                switch (topology.kind()) {
+                    case CLUSTER -> number(config, "cluster-node-timeout", DEFAULT_DETECTION_MS);
+                    case SENTINEL -> addSentinels(topology, calls, notes);
+                    case STANDALONE -> DEFAULT_DETECTION_MS;
+                };
         if (number(config, "min-replicas-to-write", 0) > 0) {
             detectionMs = Math.min(detectionMs, number(config, "min-replicas-max-lag", 0) * 1000);
         }
-        for (String entry : DEFAULTS.strip().split("\\s+", -1)) {
-            String[] parameter = entry.split("=", 2);
-            String value = config.getOrDefault(parameter[0], parameter[1]);
-            if (!value.equals(parameter[1])) {
-                calls.add(".config(" + Quoting.java(parameter[0]) + ", " + Quoting.java(value) + ")");
-            }
-        }
-        if (!(deployment instanceof EmbeddedCluster)
-                && number(config, "databases", DEFAULT_DATABASES) != DEFAULT_DATABASES) {
-            calls.add(".config(\"databases\", " + Quoting.java(String.valueOf(config.get("databases"))) + ")");
-        }
-        if (deployment instanceof EmbeddedRedis redis && redis.hasManagedFailover()) {
-            calls.add(".managedFailover(" + Durations.java(Duration.ofMillis(DEFAULT_DETECTION_MS)) + ")");
+        Map<String, String> changed = changed(config, topology.hasSlots() ? DEFAULTS : DEFAULTS + "databases=16");
+        changed.forEach((name, value) -> calls.add(Code.of(".config($, $)", name, value)));
+        if (topology.hasManagedFailover()) {
+            calls.add(Code.of(".managedFailover($)", Duration.ofMillis(DEFAULT_DETECTION_MS)));
             notes.add("The managed failover has neither the detection time nor the OldConnections of the recording.");
         } else if (!deployment.stableEndpoints().isEmpty()) {
-            calls.add(".stableEndpoints(Duration.ZERO)");
+            calls.add(Code.of(".stableEndpoints($)", Duration.ZERO));
         }
         if (nodes.stream().anyMatch(node -> node.isRunning() && node.keyCount() > 0)) {
             notes.add("The deployment had keys before the recording started. This test starts without them.");
         }
-        return new Shape(deployment.getClass().getSimpleName(), calls, detectionMs, notes, missing, exact);
+        return new Shape(calls, changed, detectionMs, notes, missing, exact);
+    }
+
+    private static Map<String, String> changed(Map<String, String> config, String defaults) {
+        Map<String, String> changed = new LinkedHashMap<>();
+        for (String entry : defaults.strip().split("\\s+", -1)) {
+            String[] parameter = entry.split("=", 2);
+            changed.put(parameter[0], config.getOrDefault(parameter[0], parameter[1]));
+            changed.remove(parameter[0], parameter[1]);
+        }
+        return changed;
     }
 
     /** Returns true if the nodes write their data to disk. */
     boolean persists() {
-        return calls.stream()
-                .anyMatch(call -> call.startsWith(".config(\"appendonly\"") || call.startsWith(".config(\"save\""));
+        return config.containsKey("appendonly") || config.containsKey("save");
+    }
+
+    /** Returns true if a limit on replicas or memory can make a master refuse writes. */
+    boolean mayRefuseWrites() {
+        return config.keySet().stream()
+                .anyMatch(name -> name.startsWith("min-replicas") || name.startsWith("maxmemory"));
     }
 
     /** Adds the sentinels' settings, and returns {@code down-after-milliseconds}. */
-    private static long addSentinels(EmbeddedSentinel deployment, List<String> calls, List<String> notes) {
-        calls.add(".sentinels(" + deployment.sentinels().size() + ")");
-        String name = deployment.masterNames().get(0);
-        Map<String, String> settings = deployment.sentinels().stream()
+    private static long addSentinels(TopologyStrategy topology, List<Code> calls, List<String> notes) {
+        calls.add(Code.of(".sentinels($)", topology.sentinels().size()));
+        String name = topology.masterNames().get(0);
+        Map<String, String> settings = topology.sentinels().stream()
                 .filter(SentinelNode::isRunning)
                 .findFirst()
-                .map(sentinel -> read(deployment, () -> sentinel.execute("SENTINEL", "MASTER", name), notes))
+                .map(sentinel -> read(topology.deployment(), () -> sentinel.execute("SENTINEL", "MASTER", name), notes))
                 .orElse(Map.of());
         long downAfterMs = number(settings, "down-after-milliseconds", DEFAULT_DETECTION_MS);
         if (!settings.isEmpty()) {
-            calls.add(".quorum(" + settings.get("quorum") + ")");
-            calls.add(".downAfter(" + Durations.java(Duration.ofMillis(downAfterMs)) + ")");
-            calls.add(".failoverTimeout(" + Durations.java(Duration.ofMillis(number(settings, "failover-timeout", 0)))
-                    + ")");
+            calls.add(Code.of(".quorum($)", number(settings, "quorum", 0)));
+            calls.add(Code.of(".downAfter($)", Duration.ofMillis(downAfterMs)));
+            calls.add(Code.of(".failoverTimeout($)", Duration.ofMillis(number(settings, "failover-timeout", 0))));
         }
         return downAfterMs;
     }

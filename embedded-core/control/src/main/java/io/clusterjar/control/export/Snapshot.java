@@ -2,10 +2,10 @@ package io.clusterjar.control.export;
 
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SlotRange;
 import io.clusterjar.control.session.Session;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ record Snapshot(
         return deployment.queryAtomically(() -> new Snapshot(
                 session.timeMs(),
                 deployment.nodes().stream().map(Snapshot::describe).toList(),
-                masters(deployment),
+                masters(session.topology()),
                 deployment.activeFaults().stream()
                         .filter(fault ->
                                 fault.kind() != ActiveFault.Kind.FREEZE && fault.kind() != ActiveFault.Kind.SPEED)
@@ -68,12 +68,10 @@ record Snapshot(
                 slots.isEmpty() ? -1 : slots.get(0).first());
     }
 
-    private static Map<String, ClusterNode> masters(RedisDeployment deployment) {
+    private static Map<String, ClusterNode> masters(TopologyStrategy topology) {
         Map<String, ClusterNode> masters = new LinkedHashMap<>();
-        if (deployment instanceof EmbeddedSentinel sentinels) {
-            for (String name : sentinels.masterNames()) {
-                sentinels.findMasterOf(name).ifPresent(master -> masters.put(name, master));
-            }
+        for (String name : topology.masterNames()) {
+            topology.deployment().findMasterOf(name).ifPresent(master -> masters.put(name, master));
         }
         return masters;
     }

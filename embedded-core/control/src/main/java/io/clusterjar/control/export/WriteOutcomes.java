@@ -1,10 +1,12 @@
 package io.clusterjar.control.export;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.LostWrite;
-import io.clusterjar.control.session.Action;
-import io.clusterjar.control.session.Session;
+import io.clusterjar.control.action.Advance;
+import io.clusterjar.control.action.Wait;
+import io.clusterjar.control.action.WaitCondition;
+import io.clusterjar.control.session.Operation;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,15 +18,12 @@ import java.util.stream.IntStream;
  * or crash. Any other kind of action ends the analysis.
  */
 final class WriteOutcomes {
-    private static final String COVERED_CALLS =
-            "isolate|partition|crash|close|heal\\w*|activeFaults|freeze|unfreeze|speed|placeWith|placeAlone|reset";
 
     /** A cluster node suspects a peer one node timeout after an unanswered ping, so not before this share of it. */
     private static final double CLUSTER_ACCEPTS_UNTIL = 0.9;
 
     private record Sent(WriteRun run, boolean determined) {}
 
-    private final Session session;
     private final double acceptsForMs;
     private final List<Sent> sinceFault = new ArrayList<>();
 
@@ -39,30 +38,27 @@ final class WriteOutcomes {
     /** Whether the replay has waited since the fault, which takes a different time in each run. */
     private boolean waited;
 
-    WriteOutcomes(Session session, Shape shape, Snapshot initial) {
-        this.session = session;
+    WriteOutcomes(TopologyStrategy topology, Shape shape, Snapshot initial) {
         state = initial;
-        acceptsForMs = shape.detectionMs()
-                * (session.deployment() instanceof EmbeddedCluster ? CLUSTER_ACCEPTS_UNTIL : Expectations.EARLIEST);
-        covered = shape.calls().stream().noneMatch(call -> call.contains("min-replicas") || call.contains("maxmemory"));
+        acceptsForMs = shape.detectionMs() * (topology.hasSlots() ? CLUSTER_ACCEPTS_UNTIL : Expectations.EARLIEST);
+        covered = !shape.mayRefuseWrites();
     }
 
     void giveUp() {
         covered = false;
     }
 
-    void onAction(Action action) {
-        String code = Statements.code(action.java()).strip();
-        if (Statements.isWait(action)) {
+    void onAction(Operation operation) {
+        if (operation instanceof Wait wait) {
             onWait();
-            state.nodes().stream()
-                    .map(Snapshot.Node::node)
-                    .filter(node -> action.java().contains(".node(" + session.java(node) + ").isClusterDown()"))
-                    .forEach(down::add);
-        } else if (!code.isEmpty() && !code.startsWith("write(") && !Statements.isAdvance(action)) {
-            covered &= Statements.calls(code, COVERED_CALLS) && !code.contains("POWER_LOSS");
+            if (wait.condition() == WaitCondition.CLUSTER_DOWN) {
+                down.addAll(wait.nodes());
+            }
+        } else if (!(operation instanceof Advance)) {
+            covered &= operation.traits().contains(Operation.Trait.PREDICTABLE);
             // Moving a client to the other side changes which node gets its writes.
-            covered &= !(faulted && Statements.calls(code, "placeWith|placeAlone") && !sinceFault.isEmpty());
+            covered &=
+                    !(faulted && operation.traits().contains(Operation.Trait.PLACES_CLIENT) && !sinceFault.isEmpty());
         }
     }
 

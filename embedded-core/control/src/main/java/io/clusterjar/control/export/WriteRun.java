@@ -2,9 +2,8 @@ package io.clusterjar.control.export;
 
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.control.session.Quoting;
-import io.clusterjar.control.session.Session;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.TopologyStrategy;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +26,15 @@ public record WriteRun(
         String detail) {
     private static final String HELPER = """
             /** Writes through a client view, starting at a node. Returns the number of acknowledged writes. */
-            private static int write(ClientView client, ClusterNode node, String prefix, int first, int count) {
+            private static int write($ client, $ node, String prefix, int first, int count) {
                 int acknowledged = 0;
-                HostAndPort address = HostAndPort.from(client.addressOf(node));
-                try (var jedis = CLIENT.create(address)) {
+                var address = $.from(client.addressOf(node));
+                try (var jedis = $.create(address)) {
                     while (acknowledged < count) {
                         jedis.set(prefix + (first + acknowledged), client.name());
                         acknowledged++;
                     }
-                } catch (JedisException e) {
+                } catch ($ e) {
                     client.deployment().timeline().client(client.name()).note("write failed: " + e.getMessage());
                 }
                 return acknowledged;
@@ -66,48 +65,37 @@ public record WriteRun(
     }
 
     /** Returns the Java statement that repeats the writes, or a comment if they were not sent. */
-    public String java(Session session) {
-        if (node == null) {
-            return JavaSource.comment(client.name() + " does not send " + writes() + ": " + detail);
-        }
-        return call(session) + ";" + remark();
+    public Code java() {
+        return node == null
+                ? Code.comment(client.name() + " does not send " + writes() + ": " + detail)
+                : statement(call(node));
     }
 
     /** Returns the statement that repeats writes that were sent, and asserts how many are acknowledged. */
-    String assertion(Session session) {
-        return "assertEquals(" + (outcome == Outcome.ACKNOWLEDGED ? count : 0) + ", " + call(session) + ");" + remark();
+    Code assertion() {
+        return statement(Expectations.assertion(
+                "assertEquals", outcome == Outcome.ACKNOWLEDGED ? count : 0, call(Objects.requireNonNull(node))));
     }
 
-    private String call(Session session) {
-        return "write(" + session.java(client) + ", " + session.java(Objects.requireNonNull(node)) + ", "
-                + Quoting.java(prefix) + ", " + first + ", " + count + ")";
+    private Code statement(Code call) {
+        return outcome == Outcome.ACKNOWLEDGED ? call.plus(";") : call.plus("; $", Code.comment("recorded: " + detail));
     }
 
-    private String remark() {
-        return outcome == Outcome.ACKNOWLEDGED ? "" : " " + JavaSource.comment("recorded: " + detail);
+    private Code call(ClusterNode target) {
+        String jedis = "redis.clients.jedis.";
+        Code source = Code.of(
+                HELPER,
+                ClientView.class,
+                ClusterNode.class,
+                new Code.Type(jedis + "HostAndPort"),
+                new Code.Type(jedis
+                        + (TopologyStrategy.of(client.deployment()).hasSlots() ? "RedisClusterClient" : "RedisClient")),
+                new Code.Type(jedis + "exceptions.JedisException"));
+        return Code.of("$($)", new Code.Helper("write", source), List.of(client, target, prefix, first, count));
     }
 
     /** Returns the count with its noun. */
     public String writes() {
         return count + (count == 1 ? " write" : " writes");
-    }
-
-    /** Returns the source of the method that {@link #java} calls. */
-    public static String helper(Session session) {
-        return HELPER.replace("CLIENT", clientClass(session));
-    }
-
-    /** Returns the classes that {@link #helper} needs. */
-    public static List<String> imports(Session session) {
-        return List.of(
-                "io.clusterjar.ClientView",
-                "io.clusterjar.ClusterNode",
-                "redis.clients.jedis.HostAndPort",
-                "redis.clients.jedis." + clientClass(session),
-                "redis.clients.jedis.exceptions.JedisException");
-    }
-
-    private static String clientClass(Session session) {
-        return session.deployment() instanceof EmbeddedCluster ? "RedisClusterClient" : "RedisClient";
     }
 }

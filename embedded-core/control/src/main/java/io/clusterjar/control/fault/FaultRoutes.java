@@ -9,20 +9,27 @@ import io.clusterjar.HeldMessages;
 import io.clusterjar.Network;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
-import io.clusterjar.control.fault.Actions.ActionResult;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;
+import io.clusterjar.control.session.ActionResult;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that inject, list and heal faults. */
 public final class FaultRoutes {
+    /** The number of active faults at which the API refuses to inject another. */
+    static final int MAX_ACTIVE_FAULTS = 1000;
+
     record FaultList(
             @JsonPropertyDescription("The active faults, oldest first.")
             List<FaultView> faults) {}
@@ -38,7 +45,56 @@ public final class FaultRoutes {
             @JsonPropertyDescription("A later step than the current one.")
             MigrationStep step) {}
 
+    private record HealAll() implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms("Heal all faults", Quoting.cli("heal"), Code.of("#.healAllKeepingClock();"));
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of(Trait.PREDICTABLE);
+        }
+    }
+
+    private record ResetConnections(LinkSelection selection, Code links) implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms(
+                    "Reset connections", Json.cli("POST", "/v1/connections/reset", selection), links.plus(".reset();"));
+        }
+    }
+
+    private record Injection(NewFault spec, Forms render) implements Operation {
+        @Override
+        public Set<Trait> traits() {
+            Set<Trait> traits =
+                    switch (spec.kind()) {
+                        case PARTITION, ISOLATE -> EnumSet.of(Trait.PREDICTABLE);
+                        case CRASH ->
+                            EnumSet.of(Fields.isTrue(spec.powerLoss()) ? Trait.LOSES_UNSYNCED_DATA : Trait.PREDICTABLE);
+                        case LATENCY, BANDWIDTH, SLICE -> EnumSet.of(Trait.DELAYS);
+                        case LOSS, FLAKY -> EnumSet.of(Trait.DELAYS, Trait.RANDOM);
+                        default ->
+                            spec.effect() != null && spec.effect().delay() != null
+                                    ? EnumSet.of(Trait.DELAYS)
+                                    : EnumSet.noneOf(Trait.class);
+                    };
+            if (spec.share() != null) {
+                traits.add(Trait.RANDOM);
+            }
+            return traits;
+        }
+    }
+
     private FaultRoutes() {}
+
+    /** Throws a 429 error if the deployment has {@link #MAX_ACTIVE_FAULTS} faults. */
+    public static void requireCapacity(Session session) {
+        if (session.deployment().activeFaults().size() >= MAX_ACTIVE_FAULTS) {
+            throw ApiException.tooMany("The deployment has " + MAX_ACTIVE_FAULTS + " active faults; heal some first");
+        }
+    }
 
     /** Returns the route declarations. Injecting and healing are not slow routes, so pending waits cannot block them. */
     public static List<Route> routes() {
@@ -66,30 +122,38 @@ public final class FaultRoutes {
                 Route.post("/v1/faults/{id}/release", "Delivers the held bus messages, and keeps holding new ones")
                         .json(
                                 FaultResult.class,
-                                request -> emptyHold(request, HeldMessages::release, "release", "Release")),
+                                request -> emptyHold(request, HeldMessages::release, FaultCall.Method.RELEASE)),
                 Route.post("/v1/faults/{id}/discard", "Discards the held bus messages, and keeps holding new ones")
                         .json(
                                 FaultResult.class,
-                                request -> emptyHold(request, HeldMessages::discard, "discard", "Discard")),
+                                request -> emptyHold(request, HeldMessages::discard, FaultCall.Method.DISCARD)),
                 Route.post("/v1/connections/reset", "Resets the open connections on some links")
                         .json(LinkSelection.class, ActionResult.class, FaultRoutes::resetConnections));
     }
 
     private static FaultResult inject(Request request, NewFault spec) {
         Session session = request.session();
-        FaultVariables variables = FaultVariables.of(session);
-        variables.requireCapacity();
+        requireCapacity(session);
         Expression<? extends Fault> fault = FaultInjector.inject(session, spec);
         FaultText text = new FaultText(session, spec);
-        FaultVariables.Declared declared = variables.declare(fault, text.description(fault.value()), text.cli());
-        return new FaultResult(declared.fault(), declared.action());
+        FaultView view = FaultView.of(session.deployment(), fault.value());
+        Code java = view == null
+                ? fault.java().plus(";")
+                : fault.java()
+                        .assignTo(
+                                fault.value() instanceof HeldMessages ? HeldMessages.class : Fault.class,
+                                view.variable());
+        return new FaultResult(
+                view,
+                session.actions()
+                        .add(new Injection(
+                                spec, new Operation.Forms(text.description(fault.value()), text.cli(), java))));
     }
 
     private static ActionResult healAll(Session session) {
         return TopologyLock.call(session, () -> {
             session.deployment().healAllKeepingClock();
-            return Actions.result(
-                    session, "Heal all faults", session.variable() + ".healAllKeepingClock();", Quoting.cli("heal"));
+            return session.record(new HealAll());
         });
     }
 
@@ -97,15 +161,14 @@ public final class FaultRoutes {
         Session session = request.session();
         ActiveFault fault = find(request);
         return fault.kind() == ActiveFault.Kind.MIGRATION
-                ? TopologyLock.call(session, () -> close(session, find(request), "Complete the migration: "))
-                : close(session, fault, "Heal ");
+                ? TopologyLock.call(session, () -> close(session, find(request), FaultCall.Method.COMPLETE))
+                : close(session, fault, FaultCall.Method.HEAL);
     }
 
-    private static ActionResult close(Session session, ActiveFault fault, String verb) {
-        String description = verb + FaultDescriptions.shorten(fault.description());
-        String java = FaultVariables.of(session).statement(fault, Fault.class, "close");
+    private static ActionResult close(Session session, ActiveFault fault, FaultCall.Method method) {
+        FaultCall call = new FaultCall(method, fault, Fault.class, null);
         fault.close();
-        return Actions.result(session, description, java, Quoting.cli("heal", Long.toString(fault.id())));
+        return session.record(call);
     }
 
     private static FaultResult advance(Request request, AdvanceMigration body) {
@@ -122,16 +185,13 @@ public final class FaultRoutes {
                         "step=" + Json.name(step) + " must be later than the current step " + Json.name(current));
             }
             Class<? extends Fault> type = atomic == null ? Resharding.class : AtomicResharding.class;
-            String java = FaultVariables.of(session).statement(fault, type, "advanceTo", step);
+            FaultCall call = new FaultCall(FaultCall.Method.ADVANCE, fault, type, step);
             if (atomic == null) {
                 fault.as(Resharding.class).orElseThrow().advanceTo((ReshardStep) step);
             } else {
                 atomic.advanceTo((AtomicReshardStep) step);
             }
-            String cli = Json.cli("POST", path(fault, "advance"), body);
-            return new FaultResult(
-                    FaultView.of(fault),
-                    Actions.add(session, "Continue the migration: " + fault.description(), java, cli));
+            return new FaultResult(FaultView.of(fault), session.actions().add(call));
         });
     }
 
@@ -141,37 +201,23 @@ public final class FaultRoutes {
             ActiveFault fault = find(request);
             AtomicResharding migration =
                     fault.as(AtomicResharding.class).orElseThrow(() -> wrongKind(fault, "a held atomic migration"));
-            String java = FaultVariables.of(session).statement(fault, AtomicResharding.class, "cancel");
+            FaultCall call = new FaultCall(FaultCall.Method.CANCEL, fault, AtomicResharding.class, null);
             migration.cancel();
-            return Actions.result(
-                    session,
-                    "Cancel the migration: " + fault.description(),
-                    java,
-                    Quoting.cli("api", "POST", path(fault, "cancel")));
+            return session.record(call);
         });
     }
 
-    private static FaultResult emptyHold(
-            Request request, Consumer<HeldMessages> operation, String method, String verb) {
-        Session session = request.session();
+    private static FaultResult emptyHold(Request request, Consumer<HeldMessages> operation, FaultCall.Method method) {
         ActiveFault fault = find(request);
         operation.accept(fault.as(HeldMessages.class).orElseThrow(() -> wrongKind(fault, "a hold of bus messages")));
-        Action action = Actions.add(
-                session,
-                verb + " the messages of: " + fault.description(),
-                FaultVariables.of(session).statement(fault, HeldMessages.class, method),
-                Quoting.cli("api", "POST", path(fault, method)));
+        Action action = request.session().actions().add(new FaultCall(method, fault, HeldMessages.class, null));
         return new FaultResult(FaultView.of(fault), action);
     }
 
     private static ActionResult resetConnections(Request request, LinkSelection selection) {
         Expression<Network.Link> links = selection.resolve(request.session());
         links.value().reset();
-        return Actions.result(
-                request.session(),
-                "Reset connections",
-                links.source("reset") + ";",
-                Json.cli("POST", "/v1/connections/reset", selection));
+        return request.session().record(new ResetConnections(selection, links.java()));
     }
 
     private static ActiveFault find(Request request) {
@@ -180,10 +226,6 @@ public final class FaultRoutes {
                 .filter(fault -> fault.id() == id)
                 .findFirst()
                 .orElseThrow(() -> new ApiException(404, "not-found", "No active fault has id=" + id, "id"));
-    }
-
-    private static String path(ActiveFault fault, String operation) {
-        return "/v1/faults/" + fault.id() + "/" + operation;
     }
 
     private static ApiException wrongKind(ActiveFault fault, String expected) {

@@ -2,6 +2,7 @@ package io.clusterjar.control.fault;
 
 import io.clusterjar.ActiveFault;
 import io.clusterjar.CutMode;
+import io.clusterjar.Endpoint;
 import io.clusterjar.Fault;
 import io.clusterjar.Plane;
 import io.clusterjar.control.http.Json;
@@ -12,6 +13,7 @@ import io.clusterjar.control.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The description and the command line of a valid injection. */
@@ -102,7 +104,9 @@ final class FaultText {
     }
 
     private String names(@Nullable List<String> group, String separator) {
-        return Actions.names(LinkSelection.group(session, "a", group), separator);
+        return LinkSelection.group(session, "a", group).stream()
+                .map(Endpoint::name)
+                .collect(Collectors.joining(separator));
     }
 
     private String node() {

@@ -3,11 +3,13 @@ package io.clusterjar.control.fault;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.ActiveFault;
+import io.clusterjar.Fault;
 import io.clusterjar.HeldMessages;
 import io.clusterjar.MessageFault;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RequestFault;
+import io.clusterjar.control.session.Code;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,6 +62,16 @@ public record FaultView(
     static Stream<ActiveFault> listed(RedisDeployment deployment) {
         return deployment.activeFaults().stream()
                 .filter(fault -> fault.kind() != ActiveFault.Kind.FREEZE && fault.kind() != ActiveFault.Kind.SPEED);
+    }
+
+    /** Returns the view of an injected fault, or null if it has already ended. */
+    public static @Nullable FaultView of(RedisDeployment deployment, Fault fault) {
+        return deployment.activeFault(fault).map(FaultView::of).orElse(null);
+    }
+
+    /** Returns the variable of the fault in generated Java. */
+    public Code.Variable variable() {
+        return new Code.Variable("fault" + id);
     }
 
     /** Returns the view of one fault. */

@@ -11,6 +11,7 @@ import io.clusterjar.Network;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +63,7 @@ final class NetworkFaults {
     }
 
     private Expression<Cut> cut() {
-        Expression<Cut> cut = new Expression<>(Cut.of(mode()), "Cut." + mode().name());
+        Expression<Cut> cut = new Expression<>(Cut.of(mode()), Code.of("$." + mode().name(), Cut.class));
         if (spec.planes() != null) {
             List<Plane> only = Fields.list("planes", spec.planes(), plane -> plane);
             cut = cut.call(all -> all.on(only.get(0), only.toArray(Plane[]::new)), "on", only);

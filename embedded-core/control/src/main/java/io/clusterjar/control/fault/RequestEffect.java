@@ -8,6 +8,7 @@ import io.clusterjar.RedisError;
 import io.clusterjar.RequestFault;
 import io.clusterjar.When;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -90,7 +91,7 @@ record RequestEffect(
         if (reply == FixedReply.OK) {
             return when.call(When::answerOk, "answerOk");
         } else if (reply == FixedReply.NIL) {
-            return new Expression<>(when.value().answer(null), when.java() + ".answer(null)");
+            return new Expression<>(when.value().answer(null), when.java().plus(".answer(null)"));
         } else if (string != null) {
             String text = Fields.text("effect.string", string);
             return when.call(requests -> requests.answer(text), "answer", text);
@@ -98,7 +99,7 @@ record RequestEffect(
             return when.call(requests -> requests.answer(integer), "answer", integer);
         } else if (array != null) {
             Fields.text("effect.array", String.join(",", array));
-            Expression<List<String>> list = new Expression<>(array, "List.of(" + Expression.literal(array) + ")");
+            Expression<List<String>> list = new Expression<>(array, Code.of("$.of($)", List.class, array));
             return when.call(requests -> requests.answer(list.value()), "answer", list);
         }
         throw ApiException.invalid("effect", "effect must have one of the fields " + FIELDS);

@@ -5,6 +5,7 @@ import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,14 +72,14 @@ public record RequestMatch(
             String[] others = names.subList(1, names.size()).toArray(String[]::new);
             return new Expression<>(
                     Fields.attribute(field, () -> RequestPattern.command(names.get(0), others)),
-                    "RequestPattern.command(" + Expression.literal(names) + ")");
+                    Code.of("$.command($)", RequestPattern.class, names));
         }
         if (access == null) {
-            return new Expression<>(RequestPattern.anyRequest(), "RequestPattern.anyRequest()");
+            return new Expression<>(RequestPattern.anyRequest(), Code.of("$.anyRequest()", RequestPattern.class));
         }
         return switch (access) {
-            case READS -> new Expression<>(RequestPattern.reads(), "RequestPattern.reads()");
-            case WRITES -> new Expression<>(RequestPattern.writes(), "RequestPattern.writes()");
+            case READS -> new Expression<>(RequestPattern.reads(), Code.of("$.reads()", RequestPattern.class));
+            case WRITES -> new Expression<>(RequestPattern.writes(), Code.of("$.writes()", RequestPattern.class));
         };
     }
 

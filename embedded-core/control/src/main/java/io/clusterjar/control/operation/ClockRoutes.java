@@ -3,22 +3,17 @@ package io.clusterjar.control.operation;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.ClusterClock;
-import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.action.Advance;
+import io.clusterjar.control.action.ClockChange;
 import io.clusterjar.control.client.Writers;
-import io.clusterjar.control.fault.Actions;
-import io.clusterjar.control.fault.Expression;
 import io.clusterjar.control.fault.Fields;
-import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Durations;
-import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,13 +45,6 @@ final class ClockRoutes {
             @JsonPropertyDescription("The recorded action, if the request changed the clock.") @Nullable
             Action action) {}
 
-    record ChangeClock(
-            @JsonPropertyDescription("Freezes or unfreezes the clock.") @Nullable
-            Boolean frozen,
-
-            @JsonPropertyDescription("Cluster seconds per real second, above 0 and at most 10000.") @Nullable
-            Double speed) {}
-
     record AdvanceClock(
             @JsonPropertyDescription("The cluster time to skip, at most 365d.")
             Duration duration) {}
@@ -68,7 +56,7 @@ final class ClockRoutes {
                 Route.get("/v1/clock", "Returns the cluster clock")
                         .json(ClockResult.class, request -> result(request.session(), null)),
                 Route.put("/v1/clock", "Freezes or unfreezes the clock, or sets its speed")
-                        .json(ChangeClock.class, ClockResult.class, (request, body) -> change(request.session(), body)),
+                        .json(ClockChange.class, ClockResult.class, (request, body) -> change(request.session(), body)),
                 Route.post("/v1/clock/advance", "Advances the clock and runs all events that become due")
                         .slow()
                         .json(
@@ -77,40 +65,22 @@ final class ClockRoutes {
                                 (request, body) -> advance(request.session(), body.duration(), MAX_ADVANCE_REAL_TIME)));
     }
 
-    private static ClockResult change(Session session, ChangeClock body) {
+    private static ClockResult change(Session session, ClockChange body) {
         if (body.frozen() == null && body.speed() == null) {
             throw new ApiException(400, "missing-field", "frozen or speed is required", "frozen");
         }
         Double speed = body.speed() == null ? null : Fields.factor("speed", body.speed(), MAX_SPEED);
-        Expression<ClusterClock> clock = clock(session);
-        List<String> java = new ArrayList<>();
-        List<String> changes = new ArrayList<>();
-        String cli = "";
-        // Freezes first and unfreezes last, so that no time passes at an unwanted speed.
+        ClusterClock clock = session.deployment().clock();
         if (Fields.isTrue(body.frozen())) {
-            java.add(clock.call(ClusterClock::freeze, "freeze").java() + ";");
-            changes.add("Freeze the clock");
-            cli = Quoting.cli("clock", "freeze");
+            clock.freeze();
         }
         if (speed != null) {
-            String factor = BigDecimal.valueOf(speed).stripTrailingZeros().toPlainString();
-            java.add(clock.call(time -> time.speed(speed), "speed", speed).java() + ";");
-            changes.add("Set the clock's speed to " + factor + "x");
-            cli = Quoting.cli("clock", "speed", factor);
+            clock.speed(speed);
         }
         if (body.frozen() != null && !body.frozen()) {
-            clock.value().unfreeze();
-            java.add(clock.source("unfreeze") + ";");
-            changes.add("Unfreeze the clock");
-            cli = Quoting.cli("clock", "unfreeze");
+            clock.unfreeze();
         }
-        return result(
-                session,
-                Actions.add(
-                        session,
-                        String.join(". ", changes),
-                        String.join("\n", java),
-                        changes.size() == 1 ? cli : Json.cli("PUT", "/v1/clock", body)));
+        return result(session, session.actions().add(body));
     }
 
     static ClockResult advance(Session session, Duration duration, Duration maxRealTime) {
@@ -121,7 +91,7 @@ final class ClockRoutes {
                 ? !Writers.of(session).tryAdvance(duration, maxRealTime)
                 : !clock.tryAdvance(duration, maxRealTime);
         Duration passed = stopped ? Duration.between(start, clock.now()) : duration;
-        Action action = logAdvance(session, passed);
+        Action action = session.actions().add(new Advance(passed)); // also after a failure, for the replay
         if (stopped) {
             throw new ApiException(
                     409,
@@ -131,19 +101,6 @@ final class ClockRoutes {
                     "duration");
         }
         return result(session, action);
-    }
-
-    /** Logs that the clock has advanced. A request that fails after moving the clock also does, for the replay. */
-    static Action logAdvance(Session session, Duration duration) {
-        return Actions.add(
-                session,
-                "Advance the clock by " + Durations.cli(duration),
-                clock(session).source("advance", duration) + ";",
-                Quoting.cli("advance", Durations.cli(duration)));
-    }
-
-    private static Expression<ClusterClock> clock(Session session) {
-        return Expression.deployment(session).call(RedisDeployment::clock, "clock");
     }
 
     private static ClockResult result(Session session, @Nullable Action action) {

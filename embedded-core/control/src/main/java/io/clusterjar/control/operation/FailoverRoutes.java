@@ -6,19 +6,20 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.action.CommandLine;
 import io.clusterjar.control.action.Shard;
-import io.clusterjar.control.fault.Actions;
 import io.clusterjar.control.fault.Fields;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;
-import io.clusterjar.control.session.Quoting;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Session;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The route that runs a manual failover in any kind of deployment. */
@@ -51,6 +52,32 @@ final class FailoverRoutes {
 
             @JsonPropertyDescription("The recorded action.") Action action) {}
 
+    /** A failover. Its statements depend on the state in which it ran. */
+    private record Failover(
+            ClusterNode selected,
+            ClusterNode old,
+            ClusterNode promoted,
+            Mode mode,
+            boolean managed,
+            List<Code> statements)
+            implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms(
+                    "Fail over from " + old.name() + " to " + promoted.name()
+                            + (mode == Mode.DEFAULT ? "" : " (" + Json.name(mode) + ")"),
+                    CommandLine.of("failover", selected)
+                            .option("--" + Json.name(mode), mode != Mode.DEFAULT)
+                            .text(),
+                    statements);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return managed ? Set.of(Trait.RUNS_COMMANDS, Trait.CHANGES_TOPOLOGY) : Set.of(Trait.RUNS_COMMANDS);
+        }
+    }
+
     private FailoverRoutes() {}
 
     static List<Route> routes() {
@@ -75,22 +102,15 @@ final class FailoverRoutes {
                 .orElseThrow(() ->
                         ApiException.conflict(replica.name() + " is not the replica of a node of this deployment"));
         ManualFailover failover = new ManualFailover(session, old, replica, mode);
-        ClusterNode promoted = replica;
-        if (deployment instanceof EmbeddedSentinel sentinel) {
-            promoted = failover.withSentinels(sentinel, selected == replica);
-        } else if (deployment instanceof EmbeddedRedis standalone) {
-            failover.standalone(standalone);
-        } else {
-            failover.inCluster();
-        }
-        List<String> words = new ArrayList<>(List.of("failover", selected.name()));
-        if (mode != Mode.DEFAULT) {
-            words.add("--" + Json.name(mode));
-        }
-        String description = "Fail over from " + old.name() + " to " + promoted.name()
-                + (mode == Mode.DEFAULT ? "" : " (" + Json.name(mode) + ")");
-        return new FailoverResult(
-                promoted.name(), Actions.add(session, description, failover.java(), Quoting.cli(words)));
+        ClusterNode promoted =
+                switch (session.topology().kind()) {
+                    case CLUSTER -> failover.inCluster();
+                    case SENTINEL -> failover.withSentinels((EmbeddedSentinel) deployment, selected == replica);
+                    case STANDALONE -> failover.standalone((EmbeddedRedis) deployment);
+                };
+        Failover done = new Failover(
+                selected, old, promoted, mode, session.topology().hasManagedFailover(), failover.statements());
+        return new FailoverResult(promoted.name(), session.actions().add(done));
     }
 
     private static ClusterNode select(Session session, FailoverRequest body) {
@@ -100,14 +120,14 @@ final class FailoverRoutes {
             return session.node("node", body.node());
         }
         if (body.masterName() != null) {
-            String name = Shard.checkMasterName(session, body.masterName());
+            String name = Shard.checkMasterName(session.topology(), body.masterName());
             return ((EmbeddedSentinel) deployment).masterNamed(name);
         }
         if (body.key() != null) {
-            if (!(deployment instanceof EmbeddedCluster cluster)) {
+            if (!session.topology().hasSlots()) {
                 throw Fields.notApplicable("key", "a deployment that is not a cluster");
             }
-            return cluster.masterOf(body.key());
+            return ((EmbeddedCluster) deployment).masterOf(body.key());
         }
         return deployment.nodes().stream()
                 .filter(node -> node.isMaster() && !deployment.replicasOf(node).isEmpty())

@@ -6,12 +6,11 @@ import io.clusterjar.JournalEntry;
 import io.clusterjar.ReplyKind;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.RequestSource;
-import io.clusterjar.control.fault.Actions.ActionResult;
 import io.clusterjar.control.fault.Fields;
 import io.clusterjar.control.fault.RequestMatch;
-import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
+import io.clusterjar.control.session.ActionResult;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -122,8 +121,7 @@ final class JournalRoutes {
     }
 
     private static ActionResult start(Request request, StartJournal body) {
-        return new ActionResult(SessionJournal.of(request.session())
-                .start(Fields.isTrue(body.showInTimeline()), Json.cli("PUT", "/v1/journal", body)));
+        return new ActionResult(SessionJournal.of(request.session()).start(Fields.isTrue(body.showInTimeline())));
     }
 
     private static JournalPage read(Request request) {

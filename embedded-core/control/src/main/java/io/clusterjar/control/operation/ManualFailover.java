@@ -7,12 +7,14 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.control.action.Advance;
 import io.clusterjar.control.action.Shard;
-import io.clusterjar.control.fault.Expression;
+import io.clusterjar.control.action.Wait;
+import io.clusterjar.control.action.WaitCondition;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.Durations;
-import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,12 +37,18 @@ final class ManualFailover {
     /** The time for which a standalone master pauses writes until its replica has caught up. */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
+    /** Arguments that differ between runs. */
+    private enum Address {
+        HOST,
+        PORT
+    }
+
     private final Session session;
     private final RedisDeployment deployment;
     private final ClusterNode old;
     private final ClusterNode replica;
     private final FailoverRoutes.Mode mode;
-    private final List<String> statements = new ArrayList<>();
+    private final List<Code> statements = new ArrayList<>();
 
     ManualFailover(Session session, ClusterNode old, ClusterNode replica, FailoverRoutes.Mode mode) {
         this.session = session;
@@ -50,11 +58,11 @@ final class ManualFailover {
         this.mode = mode;
     }
 
-    String java() {
-        return String.join("\n", statements);
+    List<Code> statements() {
+        return List.copyOf(statements);
     }
 
-    void inCluster() {
+    ClusterNode inCluster() {
         if (mode != FailoverRoutes.Mode.TAKEOVER && isHealthy()) {
             awaitCurrentConfiguration();
         }
@@ -69,8 +77,9 @@ final class ManualFailover {
                     replica::isMaster,
                     "It needs the votes of a majority of masters, which it cannot request again for up"
                             + " to four node timeouts after an election. mode=takeover needs no votes.");
-            addWait(".node(" + session.java(replica) + ").isMaster()");
+            statements.add(Wait.until(WaitCondition.MASTER, replica).java());
         }
+        return replica;
     }
 
     private boolean isHealthy() {
@@ -87,27 +96,34 @@ final class ManualFailover {
     private void awaitCurrentConfiguration() {
         BooleanSupplier current = () -> deployment.isConverged() && replica.configEpoch() == old.configEpoch();
         if (!current.getAsBoolean() && tryAwait(current)) {
-            addWait(".until(" + Quoting.java(replica.name() + " has the current configuration") + ", () -> "
-                    + session.variable() + ".isConverged() && " + session.java(replica) + ".configEpoch() == "
-                    + session.java(old) + ".configEpoch())");
+            statements.add(Code.of(
+                    "#.await().fastForward().until($, () -> #.isConverged() && $.configEpoch() == $.configEpoch());",
+                    replica.name() + " has the current configuration",
+                    replica,
+                    old));
         }
     }
 
-    void standalone(EmbeddedRedis redis) {
+    ClusterNode standalone(EmbeddedRedis redis) {
         if (redis.hasManagedFailover()) {
             requireDefaultMode("a deployment with managed failover");
-            statements.add(new Expression<>(redis, session.variable())
-                            .call(managed -> managed.failover(replica), "failover", Expression.of(session, replica))
-                            .java()
-                    + ";");
-            return;
+            redis.failover(replica);
+            statements.add(Code.of("#.failover($);", replica));
+            return replica;
         }
         List<ClusterNode> followers = new ArrayList<>(deployment.replicasOf(old));
         followers.remove(replica);
         switch (mode) {
             case DEFAULT -> {
                 requireRunningMaster();
-                execute(old, "FAILOVER", "TO", host(), port(), "TIMEOUT", Long.toString(CATCH_UP_TIMEOUT.toMillis()));
+                execute(
+                        old,
+                        "FAILOVER",
+                        "TO",
+                        Address.HOST,
+                        Address.PORT,
+                        "TIMEOUT",
+                        Long.toString(CATCH_UP_TIMEOUT.toMillis()));
                 awaitSwap("It needs a link to its master to catch up. mode=force does not.");
             }
             case FORCE -> {
@@ -118,7 +134,8 @@ final class ManualFailover {
             }
             case TAKEOVER -> throw ApiException.unsupported("mode=takeover requires a cluster; use mode=force");
         }
-        followers.forEach(follower -> execute(follower, "REPLICAOF", host(), port()));
+        followers.forEach(follower -> execute(follower, "REPLICAOF", Address.HOST, Address.PORT));
+        return replica;
     }
 
     /**
@@ -132,7 +149,8 @@ final class ManualFailover {
                 .filter(SentinelNode::isRunning)
                 .findFirst()
                 .orElseThrow(() -> ApiException.conflict("No sentinel is running"));
-        String name = Shard.masterNameOf(redis, replica)
+        String name = session.topology()
+                .masterNameOf(replica)
                 .orElseThrow(() -> ApiException.conflict("The sentinels do not report " + old.name() + " as a master"));
         if (!preferReplica || deployment.replicasOf(old).size() == 1) {
             return promote(redis, sentinel, name);
@@ -142,7 +160,7 @@ final class ManualFailover {
         execute(replica, "CONFIG", "SET", "replica-priority", "1");
         try {
             deployment.clock().advance(SENTINEL_INFO_PERIOD);
-            statements.add(session.variable() + ".clock().advance(" + Durations.java(SENTINEL_INFO_PERIOD) + ");");
+            statements.add(new Advance(SENTINEL_INFO_PERIOD).java());
             ClusterNode promoted = promote(redis, sentinel, name);
             if (promoted != replica) {
                 throw ApiException.conflict(
@@ -157,19 +175,13 @@ final class ManualFailover {
     }
 
     private ClusterNode promote(EmbeddedSentinel redis, SentinelNode sentinel, String name) {
-        statements.add(Expression.of(session, sentinel)
-                        .call(
-                                server -> server.execute("SENTINEL", "FAILOVER", name),
-                                "execute",
-                                "SENTINEL",
-                                "FAILOVER",
-                                name)
-                        .java()
-                + ";");
+        sentinel.execute("SENTINEL", "FAILOVER", name);
+        statements.add(Code.of("$.execute($);", sentinel, List.of("SENTINEL", "FAILOVER", name)));
         await(
                 () -> redis.findMasterOf(name).filter(master -> master != old).isPresent(),
                 sentinel.name() + " needs a link to it.");
-        addWait(".masterNamed(" + Quoting.java(name) + ").isNot(" + session.java(old) + ")");
+        statements.add(
+                Wait.untilReplaced(new Shard(Shard.By.NAME, name, false), old).java());
         return redis.masterNamed(name);
     }
 
@@ -192,31 +204,24 @@ final class ManualFailover {
         }
     }
 
-    private Expression<String> host() {
-        return Expression.of(session, replica).call(ClusterNode::host, "host");
-    }
-
-    private Expression<String> port() {
-        return new Expression<>(
-                Integer.toString(replica.port()), "String.valueOf(" + session.java(replica) + ".port())");
-    }
-
-    /** Runs a command whose arguments are strings or {@link Expression}s. */
+    /** Runs a command whose arguments are strings or parts of the replica's {@link Address}. */
     private void execute(ClusterNode node, Object... arguments) {
-        String[] values = Stream.of(arguments)
-                .map(argument -> argument instanceof Expression<?> expression ? expression.value() : argument)
-                .toArray(String[]::new);
-        node.execute(values);
-        statements.add(Expression.of(session, node).source("execute", arguments) + ";");
+        Map<Object, String> values =
+                Map.of(Address.HOST, replica.host(), Address.PORT, Integer.toString(replica.port()));
+        Map<Object, Object> java = Map.of(
+                Address.HOST, Code.of("$.host()", replica), Address.PORT, Code.of("String.valueOf($.port())", replica));
+        node.execute(Stream.of(arguments)
+                .map(word -> values.getOrDefault(word, word.toString()))
+                .toArray(String[]::new));
+        statements.add(Code.of(
+                "$.execute($);",
+                node,
+                Stream.of(arguments).map(word -> java.getOrDefault(word, word)).toList()));
     }
 
     private void awaitSwap(String hint) {
         await(() -> replica.isMaster() && old.isLinkedTo(replica), hint);
-        addWait(".node(" + session.java(old) + ").isReplicaOf(" + session.java(replica) + ")");
-    }
-
-    private void addWait(String condition) {
-        statements.add(session.variable() + ".await().fastForward()" + condition + ";");
+        statements.add(Wait.until(WaitCondition.REPLICA_OF, old, replica).java());
     }
 
     private void await(BooleanSupplier done, String hint) {

@@ -8,19 +8,20 @@ import io.clusterjar.NodeState;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.ServerNode;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.control.fault.Actions;
-import io.clusterjar.control.fault.Actions.ActionResult;
-import io.clusterjar.control.fault.Expression;
 import io.clusterjar.control.fault.Fields;
 import io.clusterjar.control.fault.TopologyLock;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
+import io.clusterjar.control.operation.NodeChange.Verb;
 import io.clusterjar.control.session.Action;
+import io.clusterjar.control.session.ActionResult;
 import io.clusterjar.control.session.ApiException;
-import io.clusterjar.control.session.Quoting;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Session;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that start, stop, add, remove and upgrade nodes. */
@@ -46,6 +47,32 @@ final class NodeRoutes {
     record UpgradeCluster(
             @JsonPropertyDescription("The new server version, such as valkey-9.1.")
             String version) {}
+
+    private record Addition(ClusterNode node, @Nullable ClusterNode master) implements Operation {
+        @Override
+        public Forms render() {
+            Code call = master == null ? Code.of("#.addMaster()") : Code.of("#.addReplica($)", master);
+            return new Forms(
+                    "Add " + node.name() + (master == null ? " as a master" : " as a replica of " + master.name()),
+                    Json.cli("POST", "/v1/nodes", new AddNode(master == null ? null : master.name())),
+                    call.assignTo(ClusterNode.class, Code.Variable.of(node)));
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of(Trait.CHANGES_TOPOLOGY);
+        }
+    }
+
+    private record Upgrade(ServerVersion version) implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms(
+                    "Upgrade all nodes to " + version.id(),
+                    Json.cli("POST", "/v1/upgrade", new UpgradeCluster(version.id())),
+                    Code.of("#.rollingUpgrade($);", version));
+        }
+    }
 
     private NodeRoutes() {}
 
@@ -74,109 +101,72 @@ final class NodeRoutes {
     }
 
     private static ActionResult restart(Request request, RestartNode body) {
-        Session session = request.session();
-        Expression<ServerNode> node = node(request);
-        String name = node.value().name();
-        if (body.version() != null) {
-            if (Fields.isTrue(body.withoutData())) {
-                throw ApiException.invalid("version", "version cannot be combined with withoutData");
-            }
-            ServerVersion version = version(body.version());
-            node.value().restartAs(version);
-            return Actions.result(
-                    session,
-                    "Restart " + name + " as " + version.id(),
-                    node.source("restartAs", version) + ";",
-                    Quoting.cli("restart", name, "--server-version", version.id()));
+        ServerNode node = node(request);
+        boolean withoutData = Fields.isTrue(body.withoutData());
+        if (withoutData && body.version() != null) {
+            throw ApiException.invalid("version", "version cannot be combined with withoutData");
         }
-        if (Fields.isTrue(body.withoutData())) {
-            node.value().restartWithoutData();
-            return Actions.result(
-                    session,
-                    "Restart " + name + " without data",
-                    node.source("restartWithoutData") + ";",
-                    Quoting.cli("restart", name, "--without-data"));
+        ServerVersion version = body.version() == null ? null : version(body.version());
+        if (version != null) {
+            node.restartAs(version);
+        } else if (withoutData) {
+            node.restartWithoutData();
+        } else {
+            node.restart();
         }
-        node.value().restart();
-        return Actions.result(session, "Restart " + name, node.source("restart") + ";", Quoting.cli("restart", name));
+        return request.session()
+                .record(new NodeChange(withoutData ? Verb.RESTART_WITHOUT_DATA : Verb.RESTART, node, version));
     }
 
     private static ActionResult resume(Request request) {
-        Expression<ServerNode> node = node(request);
-        String name = node.value().name();
-        if (node.value().state() == NodeState.DOWN) {
-            throw ApiException.conflict(name + " is down, not paused; restart it");
+        ServerNode node = node(request);
+        if (node.state() == NodeState.DOWN) {
+            throw ApiException.conflict(node.name() + " is down, not paused; restart it");
         }
-        node.value().resume();
-        return Actions.result(
-                request.session(), "Resume " + name, node.source("resume") + ";", Quoting.cli("resume", name));
+        node.resume();
+        return request.session().record(new NodeChange(Verb.RESUME, node, null));
     }
 
     private static ActionResult stop(Request request) {
-        Expression<ServerNode> node = node(request);
-        String name = node.value().name();
-        node.value().stop();
-        return Actions.result(
-                request.session(),
-                "Stop " + name,
-                node.source("stop") + ";",
-                Quoting.cli("api", "POST", "/v1/nodes/" + name + "/stop"));
+        ServerNode node = node(request);
+        node.stop();
+        return request.session().record(new NodeChange(Verb.STOP, node, null));
     }
 
     static AddedNode add(Session session, AddNode body, int maxNodes) {
-        Expression<EmbeddedCluster> cluster = cluster(session, "Adding a node");
+        EmbeddedCluster cluster = session.cluster("Adding a node");
         ClusterNode master = body.replicaOf() == null ? null : session.node("replicaOf", body.replicaOf());
         return TopologyLock.call(session, () -> {
-            if (cluster.value().nodes().size() >= maxNodes) {
+            if (cluster.nodes().size() >= maxNodes) {
                 throw ApiException.tooMany("A cluster can have at most " + maxNodes + " nodes; remove one first");
             }
-            Expression<ClusterNode> added = master == null
-                    ? cluster.call(EmbeddedCluster::addMaster, "addMaster")
-                    : Fields.attribute(
-                            "replicaOf",
-                            () -> cluster.call(
-                                    nodes -> nodes.addReplica(master), "addReplica", Expression.of(session, master)));
-            ClusterNode node = added.value();
-            String variable = node.name().replace("-", "");
-            Action action = Actions.add(
-                    session,
-                    "Add " + node.name() + (master == null ? " as a master" : " as a replica of " + master.name()),
-                    "ClusterNode " + variable + " = " + added.java() + ";",
-                    Json.cli("POST", "/v1/nodes", body));
-            session.declare(node, variable, action);
-            return new AddedNode(node.name(), node.address(), action);
+            ClusterNode node = master == null
+                    ? cluster.addMaster()
+                    : Fields.attribute("replicaOf", () -> cluster.addReplica(master));
+            return new AddedNode(node.name(), node.address(), session.actions().add(new Addition(node, master)));
         });
     }
 
     private static ActionResult remove(Request request) {
         Session session = request.session();
         return TopologyLock.call(session, () -> {
-            Expression<ServerNode> node = node(request);
-            String name = node.value().name();
-            String java;
-            if (node.value() instanceof ProxyNode proxy) {
+            ServerNode node = node(request);
+            if (node instanceof ProxyNode proxy) {
                 proxy.close();
-                java = "((ProxyNode) " + node.java() + ").close();";
             } else {
-                Expression<EmbeddedCluster> cluster = cluster(session, "Removing a node");
-                cluster.value().removeNode(session.node("node", name));
-                java = cluster.source("removeNode", node) + ";";
+                session.cluster("Removing a node").removeNode(session.node("node", node.name()));
             }
-            return Actions.result(session, "Remove " + name, java, Quoting.cli("api", "DELETE", "/v1/nodes/" + name));
+            return session.record(new NodeChange(Verb.REMOVE, node, null));
         });
     }
 
     private static ActionResult upgrade(Request request, UpgradeCluster body) {
         Session session = request.session();
         ServerVersion version = version(body.version());
-        Expression<EmbeddedCluster> cluster = cluster(session, "A rolling upgrade");
+        EmbeddedCluster cluster = session.cluster("A rolling upgrade");
         return TopologyLock.call(session, () -> {
-            cluster.value().rollingUpgrade(version);
-            return Actions.result(
-                    session,
-                    "Upgrade all nodes to " + version.id(),
-                    cluster.source("rollingUpgrade", version) + ";",
-                    Json.cli("POST", "/v1/upgrade", body));
+            cluster.rollingUpgrade(version);
+            return session.record(new Upgrade(version));
         });
     }
 
@@ -184,11 +174,7 @@ final class NodeRoutes {
         return Fields.attribute("version", () -> ServerVersion.parse(Fields.text("version", name)));
     }
 
-    private static Expression<ServerNode> node(Request request) {
-        return Expression.of(request.session(), request.session().server("node", request.path("node")));
-    }
-
-    static Expression<EmbeddedCluster> cluster(Session session, String operation) {
-        return new Expression<>(session.cluster(operation), session.variable());
+    private static ServerNode node(Request request) {
+        return request.session().server("node", request.path("node"));
     }
 }

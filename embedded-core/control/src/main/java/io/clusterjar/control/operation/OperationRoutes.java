@@ -1,16 +1,30 @@
 package io.clusterjar.control.operation;
 
-import io.clusterjar.control.fault.Actions;
-import io.clusterjar.control.fault.Actions.ActionResult;
 import io.clusterjar.control.fault.TopologyLock;
 import io.clusterjar.control.http.Route;
+import io.clusterjar.control.session.ActionResult;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Routes for nodes, the clock, waits, failover, resharding, reset and the journal. */
 public final class OperationRoutes {
+    private record Reset() implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms("Reset the deployment", Quoting.cli("reset"), Code.of("#.reset();"));
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of(Trait.IMPLIED); // a recording starts with it
+        }
+    }
+
     private OperationRoutes() {}
 
     /** Returns the route declarations. */
@@ -32,8 +46,7 @@ public final class OperationRoutes {
     private static ActionResult reset(Session session) {
         return TopologyLock.call(session, () -> {
             session.reset();
-            return Actions.result(
-                    session, "Reset the deployment", session.variable() + ".reset();", Quoting.cli("reset"));
+            return session.record(new Reset());
         });
     }
 }

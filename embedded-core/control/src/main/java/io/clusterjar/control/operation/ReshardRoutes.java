@@ -11,9 +11,7 @@ import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
 import io.clusterjar.SlotRange;
 import io.clusterjar.control.action.Shard;
-import io.clusterjar.control.fault.Actions;
-import io.clusterjar.control.fault.Expression;
-import io.clusterjar.control.fault.FaultVariables;
+import io.clusterjar.control.fault.FaultRoutes;
 import io.clusterjar.control.fault.FaultView;
 import io.clusterjar.control.fault.Fields;
 import io.clusterjar.control.fault.MigrationStep;
@@ -22,13 +20,16 @@ import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that migrate slots between the masters of a cluster. */
@@ -72,6 +73,32 @@ final class ReshardRoutes {
 
             @JsonPropertyDescription("The recorded action.") Action action) {}
 
+    private record Rebalance(Map<ClusterNode, Double> weights) implements Operation {
+        @Override
+        public Forms render() {
+            Map<String, Double> byName = new LinkedHashMap<>();
+            List<Code> entries = new ArrayList<>();
+            weights.forEach((master, weight) -> {
+                byName.put(master.name(), weight);
+                entries.add(Code.of("$.entry($, $)", Map.class, master, weight));
+            });
+            return weights.isEmpty()
+                    ? new Forms(
+                            "Rebalance the slots",
+                            Quoting.cli("api", "POST", "/v1/rebalance"),
+                            Code.of("#.rebalance();"))
+                    : new Forms(
+                            "Rebalance the slots",
+                            Json.cli("POST", "/v1/rebalance", new RebalanceRequest(byName)),
+                            Code.of("#.rebalance($.ofEntries($), progress -> {});", Map.class, entries));
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of(Trait.CHANGES_TOPOLOGY);
+        }
+    }
+
     private ReshardRoutes() {}
 
     static List<Route> routes() {
@@ -93,78 +120,55 @@ final class ReshardRoutes {
     }
 
     private static ReshardResult reshard(Session session, ReshardRequest body) {
-        Expression<EmbeddedCluster> cluster = NodeRoutes.cluster(session, "Resharding");
+        EmbeddedCluster cluster = session.cluster("Resharding");
         String selector = Fields.atMostOne(body, "", List.of("slots", "key", "ranges"))
                 .orElseThrow(() -> new ApiException(400, "missing-field", "slots, key or ranges is required", "slots"));
-        Expression<ClusterNode> target = Expression.of(session, master(session, "to", body.to()));
+        ClusterNode target = master(session, "to", body.to());
         List<ClusterNode> sources = body.from() == null
                 ? List.of()
                 : Fields.list("from", body.from(), name -> master(session, "from", name));
-        if (sources.contains(target.value())) {
-            throw ApiException.invalid(
-                    "from", "from contains the target " + target.value().name());
+        if (sources.contains(target)) {
+            throw ApiException.invalid("from", "from contains the target " + target.name());
         }
-        Expression<Reshard> slots = select(cluster, body);
-        Expression<Reshard> selection = sources.isEmpty()
-                ? slots
-                : slots.call(
-                        all -> all.from(sources.toArray(ClusterNode[]::new)),
-                        "from",
-                        Expression.varargs(session, sources));
-        String cli = cli(body, target.value(), sources);
-        MigrationStep step = body.holdAt();
+        Object slots = body.key() != null
+                ? Fields.text("key", body.key())
+                : body.ranges() != null
+                        ? Fields.list("ranges", body.ranges(), ReshardRoutes::range)
+                        : (Object) (int) Fields.between("slots", body.slots(), 1, Shard.SLOTS);
+        Reshard selection = select(cluster, slots, sources);
         boolean atomic = Fields.isTrue(body.atomic());
-        if (step != null) {
-            FaultVariables variables = FaultVariables.of(session);
-            variables.requireCapacity();
-            Expression<? extends Fault> held = Fields.attribute(selector, () -> hold(selection, target, step, atomic));
-            FaultVariables.Declared declared =
-                    variables.declare(held, "Hold a migration: " + held.value().description(), cli);
-            long keys = held.value() instanceof Resharding resharding ? resharding.keysMoved() : 0;
-            return new ReshardResult(keys, 0, declared.fault(), declared.action());
+        if (body.holdAt() == null) {
+            ReshardProgress done = Fields.attribute(
+                    selector, () -> atomic ? selection.atomically().to(target) : selection.to(target));
+            String count = done.slots() + (done.slots() == 1 ? " slot" : " slots");
+            Action action = session.actions().add(new Migration(slots, sources, target, atomic, null, count, null));
+            return new ReshardResult(done.keys(), done.slots(), null, action);
         }
-        Expression<ReshardProgress> done = Fields.attribute(
+        FaultRoutes.requireCapacity(session);
+        Enum<?> step = atomic ? body.holdAt().atomic("holdAt") : body.holdAt().keyByKey("holdAt");
+        Fault held = Fields.attribute(
                 selector,
                 () -> atomic
-                        ? selection
-                                .call(Reshard::atomically, "atomically")
-                                .call(all -> all.to(target.value()), "to", target)
-                        : selection.call(all -> all.to(target.value()), "to", target));
-        int count = done.value().slots();
-        return result(
-                session,
-                done,
-                "Migrate " + count + (count == 1 ? " slot to " : " slots to ")
-                        + target.value().name(),
-                cli);
+                        ? selection.atomically().to(target, (AtomicReshardStep) step)
+                        : selection.to(target, (ReshardStep) step));
+        FaultView view = FaultView.of(session.deployment(), held);
+        Action action = session.actions()
+                .add(new Migration(
+                        slots,
+                        sources,
+                        target,
+                        atomic,
+                        step,
+                        held.description(),
+                        view == null ? null : view.variable()));
+        return new ReshardResult(held instanceof Resharding resharding ? resharding.keysMoved() : 0, 0, view, action);
     }
 
-    private static Expression<? extends Fault> hold(
-            Expression<Reshard> selection, Expression<ClusterNode> target, MigrationStep holdAt, boolean atomic) {
-        if (atomic) {
-            AtomicReshardStep step = holdAt.atomic("holdAt");
-            return selection
-                    .call(Reshard::atomically, "atomically")
-                    .call(all -> all.to(target.value(), step), "to", target, step);
-        }
-        ReshardStep step = holdAt.keyByKey("holdAt");
-        return selection.call(all -> all.to(target.value(), step), "to", target, step);
-    }
-
-    private static Expression<Reshard> select(Expression<EmbeddedCluster> cluster, ReshardRequest body) {
-        if (body.key() != null) {
-            String key = Fields.text("key", body.key());
-            return cluster.call(all -> all.reshard(key), "reshard", key);
-        }
-        if (body.ranges() == null) {
-            int count = (int) Fields.between("slots", body.slots(), 1, Shard.SLOTS);
-            return cluster.call(all -> all.reshard(count), "reshard", count);
-        }
-        List<SlotRange> ranges = Fields.list("ranges", body.ranges(), ReshardRoutes::range);
-        List<Expression<SlotRange>> arguments = ranges.stream()
-                .map(range -> new Expression<>(range, "new SlotRange(" + range.first() + ", " + range.last() + ")"))
-                .toList();
-        return cluster.call(all -> all.reshard(ranges.get(0), ranges.toArray(SlotRange[]::new)), "reshard", arguments);
+    private static Reshard select(EmbeddedCluster cluster, Object slots, List<ClusterNode> sources) {
+        Reshard all = slots instanceof List<?> ranges
+                ? cluster.reshard((SlotRange) ranges.get(0), ranges.toArray(SlotRange[]::new))
+                : slots instanceof String key ? cluster.reshard(key) : cluster.reshard((Integer) slots);
+        return sources.isEmpty() ? all : all.from(sources.toArray(ClusterNode[]::new));
     }
 
     private static SlotRange range(List<Integer> bounds) {
@@ -175,63 +179,20 @@ final class ReshardRoutes {
         return Fields.attribute("ranges", () -> new SlotRange(bounds.get(0), bounds.get(1)));
     }
 
-    private static String cli(ReshardRequest body, ClusterNode target, List<ClusterNode> sources) {
-        if (Fields.isTrue(body.atomic())) {
-            return Json.cli("POST", "/v1/reshard", body);
-        }
-        List<String> words = new ArrayList<>(List.of("reshard", "--to", target.name()));
-        if (body.key() != null) {
-            words.addAll(Actions.option("--key", body.key()));
-        } else if (body.ranges() != null) {
-            List<String> ranges = body.ranges().stream()
-                    .map(bounds -> range(bounds).toString())
-                    .toList();
-            words.addAll(List.of("--range", String.join(",", ranges)));
-        } else {
-            words.addAll(List.of("--slots", String.valueOf(body.slots())));
-        }
-        if (!sources.isEmpty()) {
-            words.addAll(List.of("--from", Actions.names(sources, ",")));
-        }
-        if (body.holdAt() != null) {
-            words.addAll(List.of("--hold-at", Json.name(body.holdAt())));
-        }
-        return Quoting.cli(words);
-    }
-
     private static ReshardResult rebalance(Session session, RebalanceRequest body) {
-        Expression<EmbeddedCluster> cluster = NodeRoutes.cluster(session, "Rebalancing");
-        String description = "Rebalance the slots";
-        if (body.weights() == null || body.weights().isEmpty()) {
-            return result(
-                    session,
-                    cluster.call(EmbeddedCluster::rebalance, "rebalance"),
-                    description,
-                    Quoting.cli("api", "POST", "/v1/rebalance"));
-        }
+        EmbeddedCluster cluster = session.cluster("Rebalancing");
         Map<ClusterNode, Double> weights = new LinkedHashMap<>();
-        body.weights().forEach((name, weight) -> {
+        Objects.requireNonNullElse(body.weights(), Map.<String, Double>of()).forEach((name, weight) -> {
             ClusterNode master = master(session, "weights", name);
             if (weights.put(master, weight) != null) {
                 throw ApiException.invalid("weights", "weights names " + master.name() + " twice");
             }
         });
-        String entries = weights.entrySet().stream()
-                .map(entry -> "Map.entry(" + session.java(entry.getKey()) + ", " + entry.getValue() + ")")
-                .collect(Collectors.joining(", "));
-        Expression<ReshardProgress> done = new Expression<>(
-                Fields.attribute("weights", () -> cluster.value().rebalance(weights, progress -> {})),
-                cluster.java() + ".rebalance(Map.ofEntries(" + entries + "), progress -> {})");
-        return result(session, done, description, Json.cli("POST", "/v1/rebalance", body));
-    }
-
-    private static ReshardResult result(
-            Session session, Expression<ReshardProgress> done, String description, String cli) {
+        ReshardProgress done = weights.isEmpty()
+                ? cluster.rebalance()
+                : Fields.attribute("weights", () -> cluster.rebalance(weights, progress -> {}));
         return new ReshardResult(
-                done.value().keys(),
-                done.value().slots(),
-                null,
-                Actions.add(session, description, done.java() + ";", cli));
+                done.keys(), done.slots(), null, session.actions().add(new Rebalance(weights)));
     }
 
     private static ClusterNode master(Session session, String field, String name) {

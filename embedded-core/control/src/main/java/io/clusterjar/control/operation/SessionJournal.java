@@ -1,14 +1,15 @@
 package io.clusterjar.control.operation;
 
 import io.clusterjar.Journal;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.control.fault.Actions;
-import io.clusterjar.control.fault.Expression;
+import io.clusterjar.control.http.Json;
 import io.clusterjar.control.session.Action;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.SessionState;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The journal that a session has started. It remains readable after it is stopped, until a reset. Thread-safe. */
@@ -19,7 +20,24 @@ final class SessionJournal implements SessionState {
     /** Numbers the variables in the actions' Java. */
     private int starts;
 
-    private long startActionId;
+    private record Start(int number, boolean showInTimeline, boolean replaces) implements Operation {
+        @Override
+        public Forms render() {
+            Code start = Code.of(showInTimeline ? "#.journal().showInTimeline()" : "#.journal()")
+                    .assignTo(Journal.class, variable(number));
+            return new Forms(
+                    "Start the journal",
+                    Json.cli("PUT", "/v1/journal", new JournalRoutes.StartJournal(showInTimeline ? true : null)),
+                    replaces ? List.of(closing(number - 1), start) : List.of(start));
+        }
+    }
+
+    private record Stop(int number) implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms("Stop the journal", Quoting.cli("api", "DELETE", "/v1/journal"), closing(number));
+        }
+    }
 
     private SessionJournal(Session session) {
         this.session = session;
@@ -30,38 +48,35 @@ final class SessionJournal implements SessionState {
     }
 
     /** Starts a new journal, which replaces an earlier one. */
-    synchronized Action start(boolean showInTimeline, String cli) {
-        Expression<Journal> started = Expression.deployment(session).call(RedisDeployment::journal, "journal");
-        String stopEarlier = recording ? stopRecording() + "\n" : "";
-        journal = started.value();
+    synchronized Action start(boolean showInTimeline) {
+        Journal started = session.deployment().journal();
+        boolean replaces = recording;
+        close();
+        journal = showInTimeline ? started.showInTimeline() : started;
         recording = true;
-        starts++;
-        if (showInTimeline) {
-            started = started.call(Journal::showInTimeline, "showInTimeline");
-        }
-        Action action = Actions.add(
-                session,
-                "Start the journal",
-                stopEarlier + "Journal journal" + starts + " = " + started.java() + ";",
-                cli);
-        startActionId = action.id();
-        return action;
+        return session.actions().add(new Start(++starts, showInTimeline, replaces));
     }
 
     synchronized Action stop() {
         if (!recording) {
             throw ApiException.conflict("The journal is not recording");
         }
-        return Actions.add(session, "Stop the journal", stopRecording(), Quoting.cli("api", "DELETE", "/v1/journal"));
-    }
-
-    /** Stops recording and returns the equivalent statement. */
-    private String stopRecording() {
         journal().close();
         recording = false;
-        return session.actions().contains(startActionId)
-                ? "journal" + starts + ".close();"
-                : "// Stops a journal that was started before these actions.";
+        return session.actions().add(new Stop(starts));
+    }
+
+    private static Code.Variable variable(int number) {
+        return new Code.Variable("journal" + number);
+    }
+
+    private static Code closing(int number) {
+        return Code.of(
+                "$",
+                new Code.IfDeclared(
+                        variable(number),
+                        Code.of("$.close();", variable(number)),
+                        Code.comment("Stops a journal that was started before these actions.")));
     }
 
     synchronized Journal journal() {

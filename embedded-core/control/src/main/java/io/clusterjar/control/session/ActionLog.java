@@ -14,29 +14,28 @@ public final class ActionLog {
     public static final int MAX_CHARS = 8 << 20;
 
     private final LongSupplier timeMs;
+    private final JavaWriter java;
     private final Deque<Action> actions = new ArrayDeque<>();
     private long lastId;
     private long chars;
     private long dropped;
 
-    ActionLog(LongSupplier timeMs) {
+    ActionLog(LongSupplier timeMs, TopologyStrategy topology) {
         this.timeMs = timeMs;
+        java = new JavaWriter(topology, variable -> true);
     }
 
-    /** Appends an action and returns it. */
-    public Action add(String description, String java, String cli) {
-        return add(description, java, cli, List.of(), List.of());
-    }
-
-    /** Appends an action whose Java statements need imports or helper methods, and returns it. */
-    public Action add(String description, String java, String cli, List<String> imports, List<String> helpers) {
+    /** Appends an action and returns it. Its Java uses only variables that actions in the log declare. */
+    public Action add(Operation operation) {
+        Operation.Forms forms = operation.render();
         long nowMs = timeMs.getAsLong();
         synchronized (this) {
-            Action action = new Action(++lastId, nowMs, description, java, cli, imports, helpers);
+            Action action =
+                    new Action(++lastId, nowMs, forms.description(), java.write(forms.java()), forms.cli(), operation);
             actions.addLast(action);
             chars += length(action);
             while (actions.size() > MAX_ACTIONS || chars > MAX_CHARS) {
-                chars -= length(actions.removeFirst());
+                removeOldest();
                 dropped++;
             }
             return action;
@@ -51,11 +50,6 @@ public final class ActionLog {
     /** Returns the actions whose ID is greater than {@code id}, oldest first. */
     public synchronized List<Action> after(long id) {
         return actions.stream().filter(action -> action.id() > id).toList();
-    }
-
-    /** Returns true if the log still contains an action, so that later Java can use the variables that it declares. */
-    public synchronized boolean contains(long id) {
-        return !actions.isEmpty() && id >= actions.getFirst().id() && id <= lastId;
     }
 
     /** Returns the number of actions in the log. */
@@ -75,9 +69,16 @@ public final class ActionLog {
 
     /** Removes all actions. IDs are not reused. */
     public synchronized void clear() {
-        actions.clear();
-        chars = 0;
+        while (!actions.isEmpty()) {
+            removeOldest();
+        }
         dropped = 0;
+    }
+
+    private void removeOldest() {
+        Action oldest = actions.removeFirst();
+        chars -= length(oldest);
+        oldest.operation().render().java().forEach(java::forget);
     }
 
     private static long length(Action action) {

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** One deployment with the state that the API keeps for it. Thread-safe: requests run concurrently. */
@@ -20,12 +19,9 @@ public final class Session implements AutoCloseable {
     /** The number of client views at which the API refuses to create another. */
     public static final int MAX_CLIENT_VIEWS = 64;
 
-    private record Declaration(String variable, long actionId) {}
-
     private final RedisDeployment deployment;
     private final TopologyStrategy topology;
-    private final Map<Endpoint, Declaration> declarations = new ConcurrentHashMap<>();
-    private final ActionLog actions = new ActionLog(this::timeMs);
+    private final ActionLog actions;
     private final Object viewCreation = new Object();
     private final Map<Class<?>, SessionState> states = new LinkedHashMap<>();
     private volatile boolean closed;
@@ -34,6 +30,7 @@ public final class Session implements AutoCloseable {
     public Session(RedisDeployment deployment) {
         this.deployment = deployment;
         this.topology = TopologyStrategy.of(deployment);
+        this.actions = new ActionLog(this::timeMs, topology);
     }
 
     /** Returns the deployment. */
@@ -54,14 +51,14 @@ public final class Session implements AutoCloseable {
         return (EmbeddedCluster) deployment;
     }
 
-    /** Returns the name of the deployment's variable in generated Java: {@code cluster} or {@code redis}. */
-    public String variable() {
-        return topology.variable();
-    }
-
     /** Returns the action log. */
     public ActionLog actions() {
         return actions;
+    }
+
+    /** Appends an action to the log, and returns it as a response. */
+    public ActionResult record(Operation operation) {
+        return new ActionResult(actions.add(operation));
     }
 
     /** Returns the holder of the session of the running demo. */
@@ -144,35 +141,6 @@ public final class Session implements AutoCloseable {
     /** Returns the client views, including those created from Java, oldest first. */
     public List<ClientView> clientViews() {
         return deployment.clientViews();
-    }
-
-    /**
-     * Makes {@link #java} return the variable that an action declares for an added node, while the log contains that
-     * action. Node names are not reused after a reset, so the node can have another name in a replay.
-     */
-    public void declare(ClusterNode node, String variable, Action action) {
-        declarations.keySet().retainAll(deployment.nodes());
-        declarations.put(node, new Declaration(variable, action.id()));
-    }
-
-    /** Returns the Java expression for an endpoint, such as {@code cluster.node("node-1")}. */
-    public String java(Endpoint endpoint) {
-        Declaration declaration = declarations.get(endpoint);
-        if (declaration != null && actions.contains(declaration.actionId())) {
-            return declaration.variable();
-        }
-        String name = Quoting.java(endpoint.name());
-        if (endpoint instanceof ClusterNode) {
-            return variable() + ".node(" + name + ")";
-        }
-        if (endpoint instanceof ClientView) {
-            return variable() + ".clientView(" + name + ")";
-        }
-        if (endpoint instanceof SentinelNode node) {
-            return variable() + ".sentinel(" + topology.sentinels().indexOf(node) + ")";
-        }
-        return variable() + ".servers().stream().filter(server -> server.name().equals(" + name
-                + ")).findFirst().orElseThrow()";
     }
 
     /** Resets the deployment between the hooks of every {@link SessionState}, and clears the action log. */

@@ -115,7 +115,7 @@ class ExportTest {
     @Test
     void shouldWrapOutsideOfLiteralsWhenALineIsTooLong() {
         String literal = '"' + "a, b).c // ".repeat(7) + '"';
-        assertThat(Layout.tidy(List.of("run(" + literal + ", " + literal + "); // why")))
+        assertThat(Layout.wrap(List.of("run(" + literal + ", " + literal + "); // why")))
                 .containsExactly("// why", "run(" + literal + ",", "        " + literal + ");");
     }
 

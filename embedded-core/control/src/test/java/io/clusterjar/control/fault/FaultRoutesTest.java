@@ -188,7 +188,7 @@ class FaultRoutesTest {
 
     @Test
     void shouldRefuseFaultWhenLimitIsReached() {
-        for (int i = 1; i < FaultVariables.MAX_ACTIVE_FAULTS; i++) {
+        for (int i = 1; i < FaultRoutes.MAX_ACTIVE_FAULTS; i++) {
             cluster.when(RequestPattern.command("ECHO")).answerOk();
         }
         inject("{'kind':'full-disk','node':'node-4'}");

@@ -15,6 +15,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.Twemproxy;
 import io.clusterjar.control.ApiFixture;
 import io.clusterjar.control.session.Action;
+import io.clusterjar.control.session.JavaWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -27,8 +28,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
@@ -159,7 +158,7 @@ class ActionReplayTest {
     private record Step(String request, String state) {}
 
     private final StringBuilder methods = new StringBuilder();
-    private final Set<String> imports = new TreeSet<>();
+    private final StringBuilder imports = new StringBuilder();
     private final Map<Class<?>, List<Step>> expected = new HashMap<>();
 
     @Test
@@ -265,12 +264,14 @@ class ActionReplayTest {
     private void addMethod(ApiFixture api, List<Action> actions) {
         methods.append("public static void run("
                 + api.session().deployment().getClass().getName() + " "
-                + api.session().variable() + ", Runnable afterAction) {\n");
+                + api.session().topology().variable() + ", Runnable afterAction) {\n");
+        JavaWriter java = new JavaWriter(api.session().topology(), variable -> true);
         for (Action action : actions) {
-            imports.addAll(action.imports());
+            assertThat(java.write(action.operation().render().java())).isEqualTo(action.java());
             methods.append(action.java()).append("\nafterAction.run();\n");
         }
         methods.append("}\n");
+        imports.append(java.imports());
     }
 
     private static String state(RedisDeployment deployment) {
@@ -287,8 +288,7 @@ class ActionReplayTest {
     }
 
     private URLClassLoader compile(Path directory) throws IOException {
-        String source = imports.stream().map(name -> "import " + name + ";\n").collect(Collectors.joining())
-                + "public class Replay {\n" + methods + "}\n";
+        String source = imports + "public class Replay {\n" + methods + "}\n";
         Path file = Files.writeString(directory.resolve("Replay.java"), source);
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = ToolProvider.getSystemJavaCompiler()

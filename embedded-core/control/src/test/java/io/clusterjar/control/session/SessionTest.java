@@ -15,6 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SessionTest {
+    private record Note(String text, Code java) implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms(text, "", java);
+        }
+    }
+
     private record Hooks(List<String> calls) implements SessionState {
         @Override
         public void beforeReset() {
@@ -40,7 +47,10 @@ class SessionTest {
             for (String name : List.of(sentinel.name(), sentinel.id(), sentinel.address())) {
                 assertThat(session.server("node", name)).isSameAs(sentinel);
             }
-            assertThat(session.java(sentinel)).isEqualTo("redis.sentinel(1)");
+            assertThat(session.actions()
+                            .add(new Note("", Code.of("$", sentinel)))
+                            .java())
+                    .isEqualTo("redis.sentinel(1)");
             assertThatThrownBy(() -> session.node("to", sentinel.name())).hasMessageContaining("not a Redis node");
             assertThatThrownBy(() -> session.endpoint("a", "app")).hasMessageContaining("a=\"app\" is not one of");
             assertThat(session.clientView("app")).isSameAs(session.endpoint("a", "app"));
@@ -55,7 +65,7 @@ class SessionTest {
             Session session = new Session(redis);
             session.state(Hooks.class, unused -> new Hooks(calls));
             session.demo().replace(new Session(demo));
-            session.actions().add("", "", "");
+            session.actions().add(new Note("", Code.of("")));
 
             session.reset();
             assertThat(session.actions().all()).isEmpty();
@@ -81,15 +91,21 @@ class SessionTest {
 
     @Test
     void shouldDropOldestActionsWhenLogIsFull() {
-        ActionLog log = new ActionLog(() -> 0);
-        for (int i = 0; i <= ActionLog.MAX_ACTIONS; i++) {
-            log.add("a", "", "");
-        }
-        assertThat(log.dropped()).isEqualTo(1);
-        assertThat(log.all().get(0).id()).isEqualTo(2);
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
+            ActionLog log = new ActionLog(() -> 0, TopologyStrategy.of(redis));
+            Code.Variable variable = new Code.Variable("v");
+            Note use = new Note("", Code.of("$", new Code.IfDeclared(variable, Code.of("$", variable), Code.of("0"))));
+            log.add(new Note("", Code.of("1").assignTo(Object.class, variable)));
+            for (int i = 0; i < ActionLog.MAX_ACTIONS; i++) {
+                assertThat(log.add(use).java()).isEqualTo("v");
+            }
+            assertThat(log.dropped()).isEqualTo(1);
+            assertThat(log.all().get(0).id()).isEqualTo(2);
+            assertThat(log.add(use).java()).isEqualTo("0");
 
-        Action large = log.add("x".repeat(ActionLog.MAX_CHARS), "", "");
-        assertThat(log.all()).containsExactly(large);
+            Action large = log.add(new Note("x".repeat(ActionLog.MAX_CHARS), Code.of("")));
+            assertThat(log.all()).containsExactly(large);
+        }
     }
 
     @ParameterizedTest
