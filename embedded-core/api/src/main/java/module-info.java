@@ -21,6 +21,8 @@ module io.clusterjar.core {
     exports io.clusterjar.internal.deployment to
             io.clusterjar.junit5,
             io.clusterjar.spring;
+    exports io.clusterjar.internal.timeline to
+            io.clusterjar.control;
     exports io.clusterjar.internal.client to
             io.clusterjar.control;
     exports io.clusterjar.internal to

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /** Takes a request through the guard, the limits and the router, and turns every refusal into an error response. */
@@ -21,7 +20,7 @@ final class RequestHandler {
     private final Router router;
     private final Session session;
     private final Workers workers;
-    private final TimelineFrame timelineFrame;
+
     private final Quota requests;
     private final Quota waits;
     private final Quota operations;
@@ -32,7 +31,7 @@ final class RequestHandler {
         this.router = router;
         this.session = session;
         this.workers = workers;
-        timelineFrame = new TimelineFrame(() -> session.deployment().timeline().html());
+
         requests = new Quota("requests", limits.requests());
         waits = new Quota("waits", limits.waits());
         operations = new Quota("long operations", limits.waits());
@@ -55,8 +54,7 @@ final class RequestHandler {
         String method = request.method();
         if (!path.equals("/v1") && !path.startsWith("/v1/")) {
             workers.endIo();
-            Optional<Reply.Text> framePart = timelineFrame.read(path);
-            Reply file = framePart.isPresent() ? framePart.get() : ConsoleFiles.read(path);
+            Reply file = ConsoleFiles.read(path);
             Router.checkMethod(method, path, allow(exchange, method, List.of("GET", "HEAD")));
             exchange.send(200, file);
             return;
