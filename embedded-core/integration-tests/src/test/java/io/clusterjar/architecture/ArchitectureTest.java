@@ -84,7 +84,6 @@ class ArchitectureTest {
             INTERNAL + ".check",
             INTERNAL + ".findings",
             INTERNAL + ".report",
-            INTERNAL + ".simulation.client",
             INTERNAL + ".simulation.plan");
 
     /** For the lua module, this means that it knows nothing of Redis. */
