@@ -9,6 +9,7 @@
 module io.clusterjar.junit5 {
     requires transitive io.clusterjar.core;
     requires transitive org.junit.jupiter.api;
+    requires io.clusterjar.engine; // only for the text form of durations
     requires org.junit.platform.commons;
     requires static transitive org.assertj.core;
     requires static transitive redis.clients.jedis;

@@ -58,6 +58,7 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.port.time to
             io.clusterjar.control,
             io.clusterjar.core,
+            io.clusterjar.junit5,
             io.clusterjar.runtime;
     exports io.clusterjar.engine.profile to
             io.clusterjar.core,

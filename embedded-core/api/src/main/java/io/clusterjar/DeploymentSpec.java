@@ -89,9 +89,23 @@ public final class DeploymentSpec {
         return shape.masters();
     }
 
-    /** Returns the number of replicas of each master. */
-    public int replicasPerMaster() {
+    /**
+     * Returns the number of replicas of each master.
+     *
+     * @since 0.2.0
+     */
+    public int replicas() {
         return shape.replicasPerMaster();
+    }
+
+    /**
+     * Same as {@link #replicas}.
+     *
+     * @deprecated Use {@link #replicas}.
+     */
+    @Deprecated(since = "0.2.0")
+    public int replicasPerMaster() {
+        return replicas();
     }
 
     /** Returns the number of Redis nodes, excluding sentinels. */
@@ -382,10 +396,10 @@ public final class DeploymentSpec {
             out.append("masters=")
                     .append(masters())
                     .append(" replicasPerMaster=")
-                    .append(replicasPerMaster());
+                    .append(replicas());
         } else {
             out.append("standalone ").append(masters() == 1 ? "" : "masters=" + masters() + " ");
-            out.append("replicas=").append(replicasPerMaster());
+            out.append("replicas=").append(replicas());
         }
         if (sentinels != null) {
             out.append(' ').append(sentinels);

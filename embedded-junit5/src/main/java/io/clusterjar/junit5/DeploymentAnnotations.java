@@ -1,5 +1,6 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.frameworks.DeploymentMode;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -91,13 +92,14 @@ final class DeploymentAnnotations {
         return found.isEmpty() ? Optional.empty() : Optional.of(request(found.get(0), site));
     }
 
-    private static DeploymentRequest request(Annotation annotation, String site) {
+    static DeploymentRequest request(Annotation annotation, String site) {
         if (annotation instanceof RedisCluster cluster) {
-            return DeploymentRequest.of(cluster, site);
+            return DeploymentRequest.of(cluster, DeploymentMode.CLUSTER, cluster.lifecycle(), site);
         }
         return annotation instanceof RedisSentinel sentinel
-                ? DeploymentRequest.of(sentinel, site)
-                : DeploymentRequest.of((RedisStandalone) annotation, site);
+                ? DeploymentRequest.of(sentinel, DeploymentMode.SENTINEL, sentinel.lifecycle(), site)
+                : DeploymentRequest.of(
+                        annotation, DeploymentMode.STANDALONE, ((RedisStandalone) annotation).lifecycle(), site);
     }
 
     private static String text(Annotation annotation) {

@@ -3,16 +3,15 @@ package io.clusterjar.junit5;
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.frameworks.DeclaredDeployment;
-import io.clusterjar.frameworks.DeclaredNodes;
-import io.clusterjar.frameworks.DeclaredSentinels;
+import io.clusterjar.frameworks.AnnotationBinder;
+import io.clusterjar.frameworks.DeploymentDescription;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.FrameworkDefaults;
-import java.util.Arrays;
+import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -20,166 +19,44 @@ import org.opentest4j.TestAbortedException;
 
 /** A request for a deployment. Its values are validated at start. */
 final class DeploymentRequest {
-    private static final int MAX_PORT = 65_535;
-
     private final String name;
     private final DeploymentLifecycle lifecycle;
-    private final int[] ports;
     private final Supplier<? extends RedisDeployment> starter;
     private final Consumer<RedisDeployment> beforeClose;
-    private final @Nullable Supplier<DeclaredDeployment> declared;
-    private final boolean isolated;
+    private final @Nullable Supplier<DeploymentDescription> declared;
 
     /**
      * @param name the declaration site, for messages; unique within a context
-     * @param ports the fixed ports
      * @param beforeClose called before the deployment closes
+     * @param declared reads the annotation; null for an extension field
      */
     DeploymentRequest(
             String name,
             DeploymentLifecycle lifecycle,
-            int[] ports,
-            Supplier<? extends RedisDeployment> starter,
-            Consumer<RedisDeployment> beforeClose) {
-        this(name, lifecycle, ports, starter, beforeClose, null, false);
-    }
-
-    private DeploymentRequest(
-            String name,
-            DeploymentLifecycle lifecycle,
-            int[] ports,
             Supplier<? extends RedisDeployment> starter,
             Consumer<RedisDeployment> beforeClose,
-            @Nullable Supplier<DeclaredDeployment> declared,
-            boolean isolated) {
+            @Nullable Supplier<DeploymentDescription> declared) {
         this.name = name;
         this.lifecycle = lifecycle;
-        this.ports = ports;
         this.starter = starter;
         this.beforeClose = beforeClose;
         this.declared = declared;
-        this.isolated = isolated;
     }
 
-    private static DeploymentRequest annotated(
-            String name,
-            DeploymentLifecycle lifecycle,
-            int[] ports,
-            boolean exposed,
-            Supplier<DeclaredDeployment> declared) {
+    static DeploymentRequest of(
+            Annotation annotation, DeploymentMode mode, DeploymentLifecycle lifecycle, String site) {
+        Supplier<DeploymentDescription> declared = () -> AnnotationBinder.bind(mode, annotation, "lifecycle");
         return new DeploymentRequest(
-                name,
+                "@" + annotation.annotationType().getSimpleName() + " on " + site,
                 lifecycle,
-                ports,
                 () -> declared.get().start(ReflectiveFactory::newInstance),
                 deployment -> {},
-                declared,
-                !exposed && ports.length == 0);
-    }
-
-    /** Expands a single port into consecutive ports for all nodes. */
-    private static int[] expandPorts(int[] ports, int masters, int replicas) {
-        return ports.length == 1
-                ? consecutivePorts(ports[0], masters * (1L + replicas)).toArray()
-                : ports;
-    }
-
-    private static IntStream consecutivePorts(int first, long count) {
-        return IntStream.rangeClosed(first, (int) Math.min(first + count - 1, MAX_PORT));
-    }
-
-    static DeploymentRequest of(RedisCluster annotation, String site) {
-        return annotated(
-                "@RedisCluster on " + site,
-                annotation.lifecycle(),
-                expandPorts(annotation.ports(), annotation.masters(), annotation.replicas()),
-                annotation.customizer().length > 0,
-                () -> DeclaredDeployment.Cluster.of(
-                        annotation.masters(),
-                        annotation.replicas(),
-                        annotation.nodeTimeout(),
-                        DeclaredNodes.of(
-                                        annotation.minReplicasToWrite(),
-                                        annotation.config(),
-                                        annotation.password(),
-                                        annotation.ports())
-                                .files(
-                                        annotation.configFile(),
-                                        annotation.aclFile(),
-                                        annotation.initialData(),
-                                        annotation.tlsFiles())
-                                .version(annotation.version())
-                                .journal(annotation.journal())
-                                .tls(annotation.tls())
-                                .engine(annotation.engine()),
-                        annotation.customizer()));
-    }
-
-    static DeploymentRequest of(RedisStandalone annotation, String site) {
-        return annotated(
-                "@RedisStandalone on " + site,
-                annotation.lifecycle(),
-                expandPorts(annotation.ports(), 1, annotation.replicas()),
-                annotation.customizer().length > 0,
-                () -> DeclaredDeployment.Standalone.of(
-                        annotation.replicas(),
-                        DeclaredNodes.of(
-                                        annotation.minReplicasToWrite(),
-                                        annotation.config(),
-                                        annotation.password(),
-                                        annotation.ports())
-                                .files(
-                                        annotation.configFile(),
-                                        annotation.aclFile(),
-                                        annotation.initialData(),
-                                        annotation.tlsFiles())
-                                .version(annotation.version())
-                                .journal(annotation.journal())
-                                .tls(annotation.tls())
-                                .engine(annotation.engine()),
-                        annotation.customizer()));
-    }
-
-    static DeploymentRequest of(RedisSentinel annotation, String site) {
-        return annotated(
-                "@RedisSentinel on " + site,
-                annotation.lifecycle(),
-                IntStream.concat(
-                                Arrays.stream(expandPorts(
-                                        annotation.ports(), annotation.masters().length, annotation.replicas())),
-                                annotation.sentinelPort() == 0
-                                        ? IntStream.empty()
-                                        : consecutivePorts(annotation.sentinelPort(), annotation.sentinels()))
-                        .toArray(),
-                annotation.customizer().length > 0 || annotation.sentinelPort() != 0,
-                () -> DeclaredDeployment.Sentinels.of(
-                        DeclaredSentinels.of(
-                                annotation.masters(),
-                                annotation.replicas(),
-                                annotation.sentinels(),
-                                annotation.quorum(),
-                                annotation.downAfter(),
-                                annotation.sentinelConfig(),
-                                annotation.sentinelPort()),
-                        DeclaredNodes.of(
-                                        annotation.minReplicasToWrite(),
-                                        annotation.config(),
-                                        annotation.password(),
-                                        annotation.ports())
-                                .files(
-                                        annotation.configFile(),
-                                        annotation.aclFile(),
-                                        annotation.initialData(),
-                                        annotation.tlsFiles())
-                                .version(annotation.version())
-                                .journal(annotation.journal())
-                                .tls(annotation.tls()),
-                        annotation.customizer()));
+                declared);
     }
 
     /** Returns an annotation's request with another version, which its customizers must not change. */
     DeploymentRequest withVersion(ServerVersion version) {
-        Supplier<DeclaredDeployment> changed = () -> declared().withVersion(version);
+        Supplier<DeploymentDescription> changed = () -> declared().with("version", "version", version);
         Supplier<RedisDeployment> checkedStarter = () -> {
             RedisDeployment deployment = changed.get().start(ReflectiveFactory::newInstance);
             ServerVersion actual = deployment.node(0).version();
@@ -190,7 +67,7 @@ final class DeploymentRequest {
             }
             return deployment;
         };
-        return new DeploymentRequest(name, lifecycle, ports, checkedStarter, beforeClose, changed, isolated);
+        return new DeploymentRequest(name, lifecycle, checkedStarter, beforeClose, changed);
     }
 
     DeploymentLifecycle lifecycle() {
@@ -199,12 +76,16 @@ final class DeploymentRequest {
 
     /** Returns true if the deployment is unchanged until it is injected: it has no field, fixed ports or customizer. */
     boolean isIsolated() {
-        return isolated;
+        return isAnnotated()
+                && declared().customizers().isEmpty()
+                && portNames().isEmpty();
     }
 
     /** Returns the fixed ports as names of locks. */
     List<String> portNames() {
-        return Arrays.stream(ports).mapToObj(port -> "port " + port).toList();
+        return isAnnotated()
+                ? declared().fixedPorts().stream().map(port -> "port " + port).toList()
+                : List.of();
     }
 
     /** Returns false for the request of an extension field. */
@@ -217,7 +98,7 @@ final class DeploymentRequest {
     }
 
     /** Returns the declared values. Equal {@code PER_RUN} declarations share one deployment. */
-    DeclaredDeployment declared() {
+    DeploymentDescription declared() {
         try {
             return Objects.requireNonNull(declared).get();
         } catch (IllegalArgumentException e) {

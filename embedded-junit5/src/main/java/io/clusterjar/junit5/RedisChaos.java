@@ -35,8 +35,8 @@ public @interface RedisChaos {
     long seed() default 1;
 
     /**
-     * The cluster time after which all faults are healed, as a number followed by {@code ms}, {@code s}, {@code m} or
-     * {@code h}. The default is one minute for a mix, and the end of the last step for a plan.
+     * The cluster time after which all faults are healed, such as {@code "500ms"}, {@code "15s"} or {@code "2m30s"}.
+     * The default is one minute for a mix, and the end of the last step for a plan.
      */
     String duration() default "";
 

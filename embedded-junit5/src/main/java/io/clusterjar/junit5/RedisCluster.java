@@ -47,8 +47,8 @@ public @interface RedisCluster {
     int replicas() default 0;
 
     /**
-     * The {@code cluster-node-timeout}, as a number followed by {@code ms}, {@code s}, {@code m} or {@code h}, such as
-     * {@code "500ms"}. Defaults to the value in {@link #config}, or 15 seconds.
+     * The {@code cluster-node-timeout}, such as {@code "500ms"}, {@code "15s"} or {@code "2m30s"}. Defaults to the
+     * value in {@link #config}, or 15 seconds.
      */
     String nodeTimeout() default "";
 

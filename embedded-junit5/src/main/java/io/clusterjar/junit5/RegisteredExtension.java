@@ -101,7 +101,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
 
     final DeploymentRequest request(ExtensionContext context) {
         String name = getClass().getSimpleName() + " " + name(context);
-        return new DeploymentRequest(name, lifecycle, new int[0], this::start, running::remove);
+        return new DeploymentRequest(name, lifecycle, this::start, running::remove, null);
     }
 
     private D start() {

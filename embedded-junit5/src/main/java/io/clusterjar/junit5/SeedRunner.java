@@ -1,7 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.frameworks.AnnotationAttributes;
+import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.frameworks.DefaultRecording;
 import io.clusterjar.frameworks.FailedTest.Subject;
 import io.clusterjar.simulation.PreparedRun;
@@ -179,7 +179,7 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
         StringBuilder out = new StringBuilder();
         out.append("seed ").append(result.seed());
         out.append(" failed after ")
-                .append(AnnotationAttributes.format(result.violatedAt()))
+                .append(Durations.format(result.violatedAt()))
                 .append("; reproduce with -D");
         out.append(
                         result.hasFaultsOfItsSeed()

@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.frameworks.AnnotationAttributes;
+import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
@@ -82,7 +82,7 @@ final class SeedShrinker {
         StringBuilder out = new StringBuilder();
         out.append("shrunk in ").append(shrunk.runs()).append(" runs from ");
         out.append(shrunk.before().plan().steps().size()).append(" faults to those below; fails after ");
-        out.append(AnnotationAttributes.format(minimal.violatedAt())).append("; reproduce with -D");
+        out.append(Durations.format(minimal.violatedAt())).append("; reproduce with -D");
         out.append(SimulatedSeeds.REPLAY_PARAMETER)
                 .append(" set to\n")
                 .append(minimal.replayLine())

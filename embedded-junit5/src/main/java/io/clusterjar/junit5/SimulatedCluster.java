@@ -60,8 +60,8 @@ public @interface SimulatedCluster {
     int replicas() default 1;
 
     /**
-     * The {@code cluster-node-timeout}, as a number followed by {@code ms}, {@code s}, {@code m} or {@code h}, such as
-     * {@code "500ms"}. Defaults to the value in {@link #config}, or 15 seconds.
+     * The {@code cluster-node-timeout}, such as {@code "500ms"}, {@code "15s"} or {@code "2m30s"}. Defaults to the
+     * value in {@link #config}, or 15 seconds.
      */
     String nodeTimeout() default "";
 
@@ -121,8 +121,8 @@ public @interface SimulatedCluster {
     String faults() default "";
 
     /**
-     * The maximum length of the fault phase in virtual time, as a number followed by {@code ms}, {@code s}, {@code m}
-     * or {@code h}. The default is one minute, or one hour if {@link #faults} is empty.
+     * The maximum length of the fault phase in virtual time, such as {@code "500ms"}, {@code "15s"} or {@code "2m30s"}.
+     * The default is one minute, or one hour if {@link #faults} is empty.
      */
     String duration() default "";
 

@@ -3,7 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.frameworks.AnnotationAttributes;
+import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
 import java.time.Duration;
@@ -163,12 +163,10 @@ public final class SimulatedJedis {
 
     private static void check(String name, Duration value) {
         if (value.isNegative()) {
-            throw new IllegalArgumentException(
-                    name + "=" + AnnotationAttributes.format(value) + " must not be negative");
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must not be negative");
         }
         if (value.compareTo(MAX_DURATION) > 0) {
-            throw new IllegalArgumentException(
-                    name + "=" + AnnotationAttributes.format(value) + " must be at most 50 years");
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must be at most 50 years");
         }
     }
 

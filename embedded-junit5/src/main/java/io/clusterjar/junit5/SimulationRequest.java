@@ -1,9 +1,11 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.check.Invariant;
-import io.clusterjar.frameworks.AnnotationAttributes;
-import io.clusterjar.frameworks.DeclaredDeployment;
-import io.clusterjar.frameworks.DeclaredNodes;
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.frameworks.AnnotationBinder;
+import io.clusterjar.frameworks.DeploymentDescription;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultSource;
 import java.time.Duration;
@@ -36,8 +38,9 @@ final class SimulationRequest {
 
     private Simulation build() {
         String faults = annotation.faults().trim();
-        Simulation simulation =
-                Simulation.of(cluster().builder(ReflectiveFactory::newInstance)).endsWithThreads();
+        Simulation simulation = Simulation.of(
+                        (EmbeddedClusterBuilder) description().builder(ReflectiveFactory::newInstance))
+                .endsWithThreads();
         if (!faults.isEmpty()) {
             simulation = simulation.faults(faults(faults));
         }
@@ -53,15 +56,9 @@ final class SimulationRequest {
         return simulation;
     }
 
-    private DeclaredDeployment.Cluster cluster() {
-        return DeclaredDeployment.Cluster.of(
-                annotation.masters(),
-                annotation.replicas(),
-                annotation.nodeTimeout(),
-                DeclaredNodes.of(annotation.minReplicasToWrite(), annotation.config(), "", new int[0])
-                        .files(annotation.configFile(), annotation.aclFile(), annotation.initialData())
-                        .version(annotation.version()),
-                annotation.customizer());
+    DeploymentDescription description() {
+        return AnnotationBinder.bind(
+                DeploymentMode.CLUSTER, annotation, "seeds", "faults", "duration", "invariants", "setup");
     }
 
     private static FaultSource faults(String text) {
@@ -76,7 +73,7 @@ final class SimulationRequest {
         if (annotation.duration().isEmpty()) {
             return withoutFaults ? DURATION_WITHOUT_FAULTS : DURATION_WITH_FAULTS;
         }
-        return AnnotationAttributes.duration("duration", annotation.duration());
+        return Durations.parse("duration", annotation.duration());
     }
 
     @Override

@@ -93,8 +93,8 @@ class BadAnnotationTest {
     @Test
     void shouldNameTheValueThatIsRefused() {
         assertRefused(NoMasters.class, "@RedisCluster on NoMasters", "masters=0 is not within 1 to 1000");
-        assertRefused(NegativeReplicas.class, "@RedisCluster on NegativeReplicas", "replicas=-1 must be at least 0");
-        assertRefused(NegativeStandaloneReplicas.class, "@RedisStandalone on", "replicas=-1 must be at least 0");
+        assertRefused(NegativeReplicas.class, "@RedisCluster on NegativeReplicas", "replicas=-1 is not within 0 to");
+        assertRefused(NegativeStandaloneReplicas.class, "@RedisStandalone on", "replicas=-1 is not within 0 to");
         assertRefused(NegativeMinReplicas.class, "minReplicasToWrite=-1 must be 0 or more");
         assertRefused(OddTimeout.class, "nodeTimeout=\"soon\" is not a duration such as 200us, 250ms, 15s");
         assertRefused(UnknownConfig.class, "cluster-node-timout", "cluster-node-timeout");

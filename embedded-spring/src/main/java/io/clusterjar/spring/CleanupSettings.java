@@ -1,5 +1,7 @@
 package io.clusterjar.spring;
 
+import java.lang.annotation.Annotation;
+import java.util.List;
 import org.springframework.test.context.TestContext;
 
 /**
@@ -31,15 +33,12 @@ record CleanupSettings(BetweenTests mode, boolean failsOnFaultsLeft) {
     }
 
     static CleanupSettings of(Class<?> testClass) {
-        EmbeddedRedisCluster cluster = TestAnnotations.find(testClass, EmbeddedRedisCluster.class);
-        if (cluster != null) {
-            return new CleanupSettings(cluster.betweenTests(), cluster.failOnFaultsLeft());
-        }
-        EmbeddedRedisStandalone standalone = TestAnnotations.find(testClass, EmbeddedRedisStandalone.class);
-        if (standalone != null) {
-            return new CleanupSettings(standalone.betweenTests(), standalone.failOnFaultsLeft());
-        }
-        EmbeddedRedisSentinel sentinel = TestAnnotations.find(testClass, EmbeddedRedisSentinel.class);
-        return sentinel == null ? NONE : new CleanupSettings(sentinel.betweenTests(), sentinel.failOnFaultsLeft());
+        List<Annotation> found = DeploymentAnnotation.findAll(testClass, TestAnnotations::find);
+        return found.isEmpty() ? NONE : of(found.get(0));
+    }
+
+    static CleanupSettings of(Annotation annotation) {
+        return new CleanupSettings((BetweenTests) DeploymentAnnotation.attribute(annotation, "betweenTests"), (Boolean)
+                DeploymentAnnotation.attribute(annotation, "failOnFaultsLeft"));
     }
 }

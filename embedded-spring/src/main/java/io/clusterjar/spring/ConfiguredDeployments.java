@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -67,8 +66,8 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = isComponent(beans.getBeanDefinition(name)) ? beans.getType(name, false) : null;
             if (type != null
-                    && Stream.of(EmbeddedRedisCluster.class, EmbeddedRedisStandalone.class, EmbeddedRedisSentinel.class)
-                            .anyMatch(annotation -> AnnotatedElementUtils.hasAnnotation(type, annotation))) {
+                    && !DeploymentAnnotation.findAll(type, AnnotatedElementUtils::findMergedAnnotation)
+                            .isEmpty()) {
                 classes.add(ClassUtils.getUserClass(type));
             }
         }

@@ -1,18 +1,24 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.frameworks.DeclaredDeployment;
-import io.clusterjar.frameworks.DeclaredNodes;
-import io.clusterjar.frameworks.DeclaredSentinels;
+import io.clusterjar.frameworks.AnnotationBinder;
+import io.clusterjar.frameworks.DeploymentDescription;
+import io.clusterjar.frameworks.DeploymentMode;
 import java.lang.annotation.Annotation;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
 
 /** The validated attributes of one of this package's annotations. Does not need Spring's test framework. */
-record DeploymentAnnotation(DeclaredDeployment declared, ClientDefaults defaults, CleanupSettings cleanup) {
+record DeploymentAnnotation(DeploymentDescription declared, ClientDefaults defaults, CleanupSettings cleanup) {
+    private static final Map<Class<?>, DeploymentMode> MODES = Map.of(
+            EmbeddedRedisCluster.class, DeploymentMode.CLUSTER,
+            EmbeddedRedisStandalone.class, DeploymentMode.STANDALONE,
+            EmbeddedRedisSentinel.class, DeploymentMode.SENTINEL);
+
     /** A strategy that searches a class for an annotation. */
     interface Finder {
         <A extends Annotation> @Nullable A find(Class<?> owner, Class<A> type);
@@ -29,114 +35,42 @@ record DeploymentAnnotation(DeclaredDeployment declared, ClientDefaults defaults
      * @throws IllegalArgumentException if it has several, or an attribute is invalid
      */
     static @Nullable DeploymentAnnotation find(Class<?> owner, Finder finder) {
-        EmbeddedRedisCluster cluster = finder.find(owner, EmbeddedRedisCluster.class);
-        EmbeddedRedisStandalone standalone = finder.find(owner, EmbeddedRedisStandalone.class);
-        EmbeddedRedisSentinel sentinel = finder.find(owner, EmbeddedRedisSentinel.class);
-        List<String> found = Stream.of(cluster, standalone, sentinel)
-                .filter(Objects::nonNull)
+        List<Annotation> found = findAll(owner, finder);
+        List<String> names = found.stream()
                 .map(annotation -> "@" + annotation.annotationType().getSimpleName())
                 .toList();
         if (found.size() > 1) {
-            throw new IllegalArgumentException(owner.getName() + " has " + String.join(" and ", found)
+            throw new IllegalArgumentException(owner.getName() + " has " + String.join(" and ", names)
                     + " (declared, inherited or on an enclosing class); use only one");
         }
-        if (sentinel != null) {
-            return new DeploymentAnnotation(
-                    validated(owner, found.get(0), () -> declared(sentinel)),
-                    sentinel.clientDefaults(),
-                    new CleanupSettings(sentinel.betweenTests(), sentinel.failOnFaultsLeft()));
-        }
-        if (cluster != null) {
-            return new DeploymentAnnotation(
-                    validated(owner, found.get(0), () -> declared(cluster)),
-                    cluster.clientDefaults(),
-                    new CleanupSettings(cluster.betweenTests(), cluster.failOnFaultsLeft()));
-        }
-        if (standalone != null) {
-            return new DeploymentAnnotation(
-                    validated(owner, found.get(0), () -> declared(standalone)),
-                    standalone.clientDefaults(),
-                    new CleanupSettings(standalone.betweenTests(), standalone.failOnFaultsLeft()));
-        }
-        return null;
-    }
-
-    private static DeclaredDeployment validated(
-            Class<?> owner, String annotation, Supplier<DeclaredDeployment> reader) {
         try {
-            DeclaredDeployment declared = reader.get();
-            declared.validate();
-            return declared;
+            return found.isEmpty() ? null : read(found.get(0));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(annotation + " on " + owner.getName() + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException(names.get(0) + " on " + owner.getName() + ": " + e.getMessage(), e);
         }
     }
 
-    private static DeclaredDeployment declared(EmbeddedRedisCluster annotation) {
-        return DeclaredDeployment.Cluster.of(
-                annotation.masters(),
-                annotation.replicas(),
-                annotation.nodeTimeout(),
-                DeclaredNodes.of(
-                                annotation.minReplicasToWrite(),
-                                annotation.config(),
-                                annotation.password(),
-                                annotation.ports())
-                        .files(
-                                annotation.configFile(),
-                                annotation.aclFile(),
-                                annotation.initialData(),
-                                annotation.tlsFiles())
-                        .version(annotation.version())
-                        .journal(annotation.journal())
-                        .tls(annotation.tls())
-                        .engine(annotation.engine()),
-                annotation.customizer());
+    /** Returns the deployment annotations of a class, without validating them. */
+    static List<Annotation> findAll(Class<?> owner, Finder finder) {
+        return Stream.of(EmbeddedRedisCluster.class, EmbeddedRedisStandalone.class, EmbeddedRedisSentinel.class)
+                .<@Nullable Annotation>map(type -> finder.find(owner, type))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
-    private static DeclaredDeployment declared(EmbeddedRedisStandalone annotation) {
-        return DeclaredDeployment.Standalone.of(
-                annotation.replicas(),
-                DeclaredNodes.of(
-                                annotation.minReplicasToWrite(),
-                                annotation.config(),
-                                annotation.password(),
-                                annotation.ports())
-                        .files(
-                                annotation.configFile(),
-                                annotation.aclFile(),
-                                annotation.initialData(),
-                                annotation.tlsFiles())
-                        .version(annotation.version())
-                        .journal(annotation.journal())
-                        .tls(annotation.tls())
-                        .engine(annotation.engine()),
-                annotation.customizer());
+    static DeploymentAnnotation read(Annotation annotation) {
+        DeploymentDescription declared = AnnotationBinder.bind(
+                Objects.requireNonNull(MODES.get(annotation.annotationType())),
+                annotation,
+                "clientDefaults",
+                "betweenTests",
+                "failOnFaultsLeft");
+        declared.validate();
+        return new DeploymentAnnotation(
+                declared, (ClientDefaults) attribute(annotation, "clientDefaults"), CleanupSettings.of(annotation));
     }
 
-    private static DeclaredDeployment declared(EmbeddedRedisSentinel annotation) {
-        return DeclaredDeployment.Sentinels.of(
-                DeclaredSentinels.of(
-                        annotation.masters(),
-                        annotation.replicas(),
-                        annotation.sentinels(),
-                        annotation.quorum(),
-                        annotation.downAfter(),
-                        annotation.sentinelConfig(),
-                        annotation.sentinelPort()),
-                DeclaredNodes.of(
-                                annotation.minReplicasToWrite(),
-                                annotation.config(),
-                                annotation.password(),
-                                annotation.ports())
-                        .files(
-                                annotation.configFile(),
-                                annotation.aclFile(),
-                                annotation.initialData(),
-                                annotation.tlsFiles())
-                        .version(annotation.version())
-                        .journal(annotation.journal())
-                        .tls(annotation.tls()),
-                annotation.customizer());
+    static Object attribute(Annotation annotation, String name) {
+        return Objects.requireNonNull(AnnotationUtils.getValue(annotation, name), name);
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.frameworks.DeclaredDeployment;
+import io.clusterjar.frameworks.DeploymentDescription;
 import io.clusterjar.frameworks.FrameworkDefaults;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -12,7 +12,8 @@ import org.springframework.test.context.MergedContextConfiguration;
  * Starts a deployment before the context is refreshed and closes it with the context. It is part of Spring's context
  * cache key, so equal declarations share a context.
  */
-record DeploymentContextCustomizer(DeclaredDeployment declared, ClientDefaults defaults) implements ContextCustomizer {
+record DeploymentContextCustomizer(DeploymentDescription declared, ClientDefaults defaults)
+        implements ContextCustomizer {
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
         MergedContextConfiguration parent = merged.getParent();

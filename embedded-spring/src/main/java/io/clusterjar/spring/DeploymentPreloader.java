@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.frameworks.DeclaredDeployment;
+import io.clusterjar.frameworks.DeploymentDescription;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -26,7 +26,7 @@ final class DeploymentPreloader {
     }
 
     /** Starts the deployment if it is the first and cannot conflict with another. */
-    void preload(DeclaredDeployment declared) {
+    void preload(DeploymentDescription declared) {
         if (declared.isIndependent()
                 && Runtime.getRuntime().availableProcessors() > 1 // else it would only take time from Spring
                 && started.compareAndSet(false, true)) {
@@ -40,7 +40,7 @@ final class DeploymentPreloader {
 
     /** Waits for and claims the matching deployment. Returns null if there is none or it is already claimed. */
     @Nullable
-    RedisDeployment claim(DeclaredDeployment declared) {
+    RedisDeployment claim(DeploymentDescription declared) {
         Preload preload = pending.get();
         return preload != null && preload.declared.equals(declared) && pending.compareAndSet(preload, null)
                 ? preload.claim()
@@ -48,11 +48,11 @@ final class DeploymentPreloader {
     }
 
     private final class Preload implements Runnable {
-        private final DeclaredDeployment declared;
+        private final DeploymentDescription declared;
         private final FutureTask<RedisDeployment> start;
         private final CountDownLatch claimed = new CountDownLatch(1);
 
-        Preload(DeclaredDeployment declared) {
+        Preload(DeploymentDescription declared) {
             this.declared = declared;
             start = new FutureTask<>(() -> declared.start(BeanUtils::instantiateClass));
         }

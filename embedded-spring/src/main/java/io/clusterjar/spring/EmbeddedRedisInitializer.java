@@ -1,15 +1,10 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.DeploymentBuilder;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerVersion;
-import io.clusterjar.frameworks.DeclaredFiles;
 import io.clusterjar.frameworks.FrameworkDefaults;
 import io.clusterjar.spring.ConfiguredDeployments.Mode;
-import java.util.List;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
@@ -62,41 +57,11 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
     }
 
     private static RedisDeployment start(ClusterjarProperties settings) {
-        Integer masters = settings.masters();
         try {
-            return masters == null
-                    ? configure(EmbeddedRedis.builder().replicas(settings.replicas()), settings)
-                            .start()
-                    : configure(EmbeddedCluster.builder().masters(masters).replicas(settings.replicas()), settings)
-                            .start();
+            return settings.description().start(BeanUtils::instantiateClass);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("properties " + PREFIX + ".*: " + e.getMessage(), e);
         }
-    }
-
-    private static <B extends DeploymentBuilder<B>> B configure(B builder, ClusterjarProperties settings) {
-        settings.config().forEach((name, value) -> builder.config(name, toRedisBoolean(value)));
-        new DeclaredFiles(settings.configFile(), settings.aclFile(), settings.initialData(), List.of())
-                .applyTo(builder);
-        String version = settings.version();
-        if (version != null && !version.isBlank()) {
-            builder.version(ServerVersion.parse(version));
-        }
-        if (settings.port() != null) {
-            builder.port(settings.port());
-        }
-        if (settings.directory() != null) {
-            builder.directory(settings.directory());
-        }
-        if (settings.password() != null) {
-            builder.password(settings.password());
-        }
-        return builder;
-    }
-
-    /** YAML parses an unquoted {@code yes} as {@code true}, which Redis' boolean parameters reject. */
-    private static String toRedisBoolean(String value) {
-        return value.equals("true") ? "yes" : value.equals("false") ? "no" : value;
     }
 
     private static void shutdown(RedisDeployment deployment) {

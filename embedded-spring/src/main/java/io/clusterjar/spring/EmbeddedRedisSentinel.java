@@ -54,8 +54,8 @@ public @interface EmbeddedRedisSentinel {
     int quorum() default 0;
 
     /**
-     * The {@code down-after-milliseconds} option, as a number followed by {@code ms}, {@code s}, {@code m} or
-     * {@code h}, such as {@code "5s"}. Defaults to the value in {@link #sentinelConfig}, or 30 seconds.
+     * The {@code down-after-milliseconds} option, such as {@code "500ms"}, {@code "15s"} or {@code "2m30s"}. Defaults
+     * to the value in {@link #sentinelConfig}, or 30 seconds.
      */
     String downAfter() default "";
 

@@ -17,16 +17,16 @@ class BadValuesTest {
     static Stream<Arguments> badValues() {
         return Stream.of(
                 Arguments.of(NoMasters.class, "masters=0 is not within 1 to"),
-                Arguments.of(NegativeReplicas.class, "replicas=-1 must be at least 0"),
+                Arguments.of(NegativeReplicas.class, "replicas=-1 is not within 0 to"),
                 Arguments.of(UnitlessTimeout.class, "nodeTimeout=\"500\" is not a duration such as 200us, 250ms"),
-                Arguments.of(NoTimeout.class, "must be at least 1ms"),
+                Arguments.of(NoTimeout.class, "nodeTimeout=0s must be at least 1ms"),
                 Arguments.of(NegativeMinReplicas.class, "minReplicasToWrite=-1 must be 0 or more"),
                 Arguments.of(UnknownParameter.class, "maxmemory-policy"),
                 Arguments.of(NotAPair.class, "config=\"appendonly\" must have the form \"name=value\""),
                 Arguments.of(Twice.class, "config sets repl-backlog-size twice"),
                 Arguments.of(TwoPasswords.class, "password and requirepass in config are both set"),
                 Arguments.of(TwoEngines.class, "engine=[EMBEDDED, PROCESS] must contain at most one engine"),
-                Arguments.of(BadPort.class, "port=70000 is not within 1 to 65535"),
+                Arguments.of(BadPort.class, "ports=70000 is not within 1 to 65535"),
                 Arguments.of(StandaloneReplicas.class, "@EmbeddedRedisStandalone"));
     }
 

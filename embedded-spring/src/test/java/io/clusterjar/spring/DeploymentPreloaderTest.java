@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.frameworks.DeclaredDeployment;
-import io.clusterjar.frameworks.DeclaredFiles;
-import io.clusterjar.frameworks.DeclaredNodes;
+import io.clusterjar.frameworks.DeploymentDescription;
+import io.clusterjar.frameworks.DeploymentMode;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -17,32 +15,30 @@ import org.junit.jupiter.api.Test;
 class DeploymentPreloaderTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    private static DeclaredDeployment standalone(DeclaredNodes nodes) {
-        return new DeclaredDeployment.Standalone(0, nodes, List.of());
-    }
+    private static final DeploymentDescription DEFAULTS = DeploymentDescription.of(DeploymentMode.STANDALONE);
 
-    private static DeclaredNodes with(String name, String value) {
-        return new DeclaredNodes(0, Map.of(name, value), "", List.of(), false, false, null, null, DeclaredFiles.NONE);
+    private static DeploymentDescription with(String name, String value) {
+        return DEFAULTS.with("config", "config", Map.of(name, value));
     }
 
     @Test
     void shouldReturnThePreloadedDeploymentOnceForEqualSettings() {
         DeploymentPreloader preloader = new DeploymentPreloader(LONG);
-        preloader.preload(standalone(DeclaredNodes.DEFAULTS));
-        preloader.preload(standalone(with("maxmemory", "1gb")));
+        preloader.preload(DEFAULTS);
+        preloader.preload(with("maxmemory", "1gb"));
 
-        assertThat(preloader.claim(standalone(with("maxmemory", "1gb")))).isNull();
-        try (RedisDeployment taken = preloader.claim(standalone(DeclaredNodes.DEFAULTS))) {
+        assertThat(preloader.claim(with("maxmemory", "1gb"))).isNull();
+        try (RedisDeployment taken = preloader.claim(DEFAULTS)) {
             assertThat(taken).isNotNull();
             assertThat(taken.node(0).execute("PING")).isEqualTo("PONG");
         }
-        assertThat(preloader.claim(standalone(DeclaredNodes.DEFAULTS))).isNull();
+        assertThat(preloader.claim(DEFAULTS)).isNull();
     }
 
     @Test
     void shouldReturnNullWhenPreloadingFails() {
         DeploymentPreloader preloader = new DeploymentPreloader(LONG);
-        DeclaredDeployment wrong = standalone(with("maxmemory-policy", "none-of-them"));
+        DeploymentDescription wrong = with("maxmemory-policy", "none-of-them");
         preloader.preload(wrong);
 
         assertThat(preloader.claim(wrong)).isNull();
@@ -52,7 +48,7 @@ class DeploymentPreloaderTest {
     void shouldCloseAnUnclaimedDeployment() throws InterruptedException {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         DeploymentPreloader preloader = new DeploymentPreloader(Duration.ofMillis(1));
-        preloader.preload(standalone(DeclaredNodes.DEFAULTS));
+        preloader.preload(DEFAULTS);
 
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (thread.getName().equals("clusterjar-head-start")) {
@@ -60,7 +56,7 @@ class DeploymentPreloaderTest {
             }
         }
 
-        assertThat(preloader.claim(standalone(DeclaredNodes.DEFAULTS))).isNull();
+        assertThat(preloader.claim(DEFAULTS)).isNull();
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.getName().startsWith("clusterjar"))
                 .isSubsetOf(before);
@@ -69,13 +65,11 @@ class DeploymentPreloaderTest {
     @Test
     void shouldNotPreloadWithFixedPortsOrExternalServers() {
         DeploymentPreloader preloader = new DeploymentPreloader(LONG);
-        DeclaredDeployment atFixedPort = standalone(
-                new DeclaredNodes(0, Map.of(), "", List.of(6379), false, false, null, null, DeclaredFiles.NONE));
+        DeploymentDescription atFixedPort = DEFAULTS.with("ports", "ports", new int[] {6379});
         preloader.preload(atFixedPort);
         assertThat(preloader.claim(atFixedPort)).isNull();
 
-        DeclaredDeployment external = standalone(new DeclaredNodes(
-                0, Map.of(), "", List.of(), false, false, NodeEngine.EXTERNAL, null, DeclaredFiles.NONE));
+        DeploymentDescription external = DEFAULTS.with("engine", "engine", NodeEngine.EXTERNAL);
         assertThat(external.isIndependent()).isFalse();
     }
 }

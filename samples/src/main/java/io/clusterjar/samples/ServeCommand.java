@@ -21,7 +21,7 @@ final class ServeCommand {
     static void serve(DeploymentOptions options, PrintStream out, CountDownLatch interrupted) {
         try (ShutdownGuard guard = ShutdownGuard.install(interrupted);
                 RedisDeployment deployment = new DeploymentLauncher(options, builder -> {}).start()) {
-            out.print(describe(deployment, options));
+            out.print(describe(deployment));
             out.flush();
             Integer restartSeconds = options.getRestartSeconds();
             if (restartSeconds != null) {
@@ -33,12 +33,12 @@ final class ServeCommand {
         }
     }
 
-    private static String describe(RedisDeployment deployment, DeploymentOptions options) {
+    private static String describe(RedisDeployment deployment) {
         StringBuilder text = new StringBuilder();
         for (ServerNode server : AddressListing.servers(deployment)) {
             text.append(server.address() + "  " + AddressListing.role(server) + "\n");
         }
-        return text + "\nConnect with:  " + AddressListing.redisCli(deployment, options.getPassword() != null)
-                + "\nPress Ctrl-C to stop.\n";
+        return text + "\nConnect with:  "
+                + AddressListing.redisCli(deployment, !deployment.password().isEmpty()) + "\nPress Ctrl-C to stop.\n";
     }
 }

@@ -28,7 +28,7 @@ final class ServeOptions {
         } catch (ParameterException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
-        options.validate();
+        options.description();
         return options;
     }
 

@@ -29,16 +29,16 @@ class MainTest {
             serve --port                    | Missing required parameter for option '--port'
             serve --port abc                | '--port': 'abc' is not an int
             serve --port -1                 | --port=-1 must be at least 0
-            serve --port 70000              | port=70000 is not within 1 to 65535
-            serve --port 55531              | port=55536 is too high: the cluster bus port
-            serve --standalone --port 65536 | port=65536 is not within 1 to 65535
-            serve --masters 0               | --masters=0 must be at least 1
-            serve --masters 1001            | masters=1001 is not within 1 to 1000
-            serve --replicas -1             | --replicas=-1 must be at least 0
+            serve --port 70000              | --port=70000 is not within 1 to 65535
+            serve --port 55531              | --port=55536 is too high: the cluster bus port
+            serve --standalone --port 65536 | --port=65536 is not within 1 to 65535
+            serve --masters 0               | --masters=0 is not within 1 to 1000
+            serve --masters 1001            | --masters=1001 is not within 1 to 1000
+            serve --replicas -1             | --replicas=-1 is not within 0 to 1000
             serve --standalone --masters 2  | remove --masters
             serve --standalone=yes          | '--standalone': 'yes' is not a boolean
-            serve --config maxmemory        | --config=maxmemory must have the form NAME=VALUE
-            serve --config =1               | --config==1 must have the form NAME=VALUE
+            serve --config maxmemory        | --config="maxmemory" must have the form "name=value"
+            serve --config =1               | --config="=1" must have the form "name=value"
             serve --config maxmemry=1       | did you mean maxmemory?
             serve --config maxmemory=much   | maxmemory=much: argument must be a memory value
             serve --config port=7001        | use --port

@@ -2,6 +2,7 @@ package io.clusterjar.frameworks;
 
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.Internals;
 
 /** The logic that the chaos annotations of JUnit and Spring share. */
@@ -15,7 +16,7 @@ public final class DeclaredChaos {
      */
     public static ChaosSpec spec(String faults, long seed, String duration, double speed) {
         ChaosSpec spec = ChaosSpec.of(faults).seed(seed).speed(speed);
-        return duration.isBlank() ? spec : spec.duration(AnnotationAttributes.duration("duration", duration));
+        return duration.isBlank() ? spec : spec.duration(Durations.parse("duration", duration));
     }
 
     /** Throws the error of a plan whose handle the test has neither awaited nor closed. */

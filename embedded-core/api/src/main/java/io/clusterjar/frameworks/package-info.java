@@ -1,7 +1,7 @@
 /**
- * Annotation handling shared by the JUnit and Spring modules; not intended for tests.
- * {@link io.clusterjar.frameworks.DeclaredDeployment} starts the deployment that an annotation declares. Must
- * depend only on the public API, and on no test framework.
+ * The code that the front ends share: JUnit, Spring and the command line. It is not API.
+ * {@link io.clusterjar.frameworks.DeploymentDescription} is the deployment that a user declares. This package must not
+ * depend on a test framework.
  */
 @NullMarked
 package io.clusterjar.frameworks;

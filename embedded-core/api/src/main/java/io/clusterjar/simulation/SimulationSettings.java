@@ -48,11 +48,7 @@ final class SimulationSettings implements Cloneable {
 
     public Topology topology() {
         return new Topology(
-                spec.masters(),
-                spec.replicasPerMaster(),
-                spec.nodeTimeout().toMillis(),
-                spec.isCluster(),
-                spec.sentinels());
+                spec.masters(), spec.replicas(), spec.nodeTimeout().toMillis(), spec.isCluster(), spec.sentinels());
     }
 
     public long specHash() {
@@ -103,7 +99,7 @@ final class SimulationSettings implements Cloneable {
 
     /** Changes the number of nodes. */
     void resize(int masters, int replicasPerMaster) {
-        if (masters != spec.masters() || replicasPerMaster != spec.replicasPerMaster()) {
+        if (masters != spec.masters() || replicasPerMaster != spec.replicas()) {
             spec = spec.resized(masters, replicasPerMaster);
             specHash = TextHash.of(spec.toString());
         }

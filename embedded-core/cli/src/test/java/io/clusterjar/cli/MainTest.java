@@ -83,11 +83,14 @@ class MainTest {
             status --name ../x                      | --name=../x must be 1 to 64 letters
             completion fish                         | shell=fish must be bash or zsh
             up --port -1                            | --port=-1 must be at least 0
-            up --port 0 --masters 1001              | masters=1001 is not within 1 to 1000
+            up --port 0 --masters 1001              | --masters=1001 is not within 1 to 1000
             up --port 0 --standalone --masters 2    | remove --masters
-            up --port 0 --sentinels 5               | require --sentinel
-            up --port 0 --node-timeout soon         | '--node-timeout': "soon" is not a duration
-            up --port 0 --standalone --node-timeout 1s | --node-timeout requires a cluster or --sentinel
+            up --port 0 --sentinels 5               | --sentinels requires --sentinel
+            up --port 0 --node-timeout soon         | invalid --node-timeout: "soon" is not a duration
+            up --port 0 --standalone --node-timeout 1s | --node-timeout does not apply to a standalone deployment
+            up --port 0 --masters 500 --replicas 2  | --masters=500 with --replicas=2 each makes 1500 nodes
+            up --port 0 --sentinel --node-timeout 0s | --node-timeout=0s must be at least 1ms
+            up --port 0 --sentinel a/b              | --sentinel=a/b may contain only
             up --port 0 --config maxmemry=1         | did you mean maxmemory?
             up --port 0 --server-version redis-1    | --server-version
             up --port 0 --config-file missing.conf  | missing.conf

@@ -5,20 +5,16 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.DeploymentBuilder;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedRedis;
-import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.Predixy;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.Twemproxy;
 import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.frameworks.DeploymentDescription;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -37,7 +33,7 @@ public final class DeploymentLauncher {
 
     /** Starts on the ports of the options, or on their defaults. */
     public RedisDeployment start() {
-        return withProxy(startNodes(options.getPort(), options.getSentinelPort()));
+        return withProxy(startNodes(options.description()));
     }
 
     /**
@@ -48,28 +44,42 @@ public final class DeploymentLauncher {
      */
     public RedisDeployment startPreferring(int port, int sentinelPort, Consumer<String> warnings) {
         requireNonNull(warnings, "warnings");
-        boolean hasFallback = options.portOr(port) != options.portOr(FREE_PORTS)
-                || (!options.getSentinel().isEmpty()
-                        && options.sentinelPortOr(sentinelPort) != options.sentinelPortOr(FREE_PORTS));
+        DeploymentDescription preferred = onPorts(port, sentinelPort);
+        DeploymentDescription fallback = onPorts(FREE_PORTS, FREE_PORTS);
         RedisDeployment deployment;
         try {
-            deployment = startNodes(options.portOr(port), options.sentinelPortOr(sentinelPort));
+            deployment = startNodes(preferred);
         } catch (PortInUseException e) {
-            if (!hasFallback) {
+            if (fallback.equals(preferred)) {
                 throw e;
             }
-            deployment = startNodes(options.portOr(FREE_PORTS), options.sentinelPortOr(FREE_PORTS));
+            deployment = startNodes(fallback);
             warnings.accept(e.reason + "; using free ports instead");
         }
         return withProxy(deployment);
     }
 
-    private RedisDeployment startNodes(int port, int sentinelPort) {
+    private DeploymentDescription onPorts(int port, int sentinelPort) {
+        return options.description()
+                .with("port", "--port", options.portOr(port))
+                .with("sentinelPort", "--sentinel-port", options.sentinelPortOr(sentinelPort));
+    }
+
+    private RedisDeployment startNodes(DeploymentDescription declared) {
         try {
-            DeploymentBuilder<?> builder = builder(sentinelPort);
-            configure(builder, port);
-            return builder.spec().start();
-        } catch (IllegalArgumentException | UncheckedIOException e) {
+            Path twemproxy = options.twemproxy;
+            DeploymentBuilder<?> builder = twemproxy == null
+                    ? declared.builder()
+                    : declared.with(
+                                    "masters",
+                                    "--twemproxy: servers",
+                                    Twemproxy.config(twemproxy).servers())
+                            .builder();
+            customizer.accept(builder);
+            return builder.start();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(firstLine(declared.withLabels(e)));
+        } catch (UncheckedIOException e) {
             throw new UsageException(firstLine(e));
         } catch (StartFailedException e) {
             String reason = firstLine(e.getCause() instanceof Exception cause ? cause : e);
@@ -82,43 +92,9 @@ public final class DeploymentLauncher {
         }
     }
 
-    private DeploymentBuilder<?> builder(int sentinelPort) {
-        Path twemproxy = options.getTwemproxy();
-        if (twemproxy != null) {
-            return EmbeddedRedis.builder()
-                    .masters(Twemproxy.config(twemproxy).servers())
-                    .replicas(options.getReplicas());
-        }
-        if (options.isStandalone()) {
-            return EmbeddedRedis.builder().replicas(options.getReplicas());
-        }
-        if (!options.getSentinel().isEmpty()) {
-            EmbeddedSentinelBuilder builder = EmbeddedSentinel.builder()
-                    .masters(options.getSentinel().toArray(new String[0]))
-                    .replicas(options.getReplicas())
-                    .sentinels(options.getSentinels());
-            return sentinelPort == FREE_PORTS ? builder : builder.sentinelPort(sentinelPort);
-        }
-        return EmbeddedCluster.builder().masters(options.getMasters()).replicas(options.getReplicas());
-    }
-
-    private void configure(DeploymentBuilder<?> builder, int port) {
-        if (port != FREE_PORTS) {
-            builder.port(port);
-        }
-        builder.config(options.getConfig());
-        Optional.ofNullable(options.getVersion()).ifPresent(builder::version);
-        if (options.isTls()) {
-            builder.tls();
-        }
-        Optional.ofNullable(options.getDirectory()).ifPresent(builder::directory);
-        Optional.ofNullable(options.getPassword()).ifPresent(builder::password);
-        customizer.accept(builder);
-    }
-
     private RedisDeployment withProxy(RedisDeployment deployment) {
-        Path twemproxy = options.getTwemproxy();
-        Path predixy = options.getPredixy();
+        Path twemproxy = options.twemproxy;
+        Path predixy = options.predixy;
         try {
             if (twemproxy != null) {
                 deployment.proxy(Twemproxy.config(twemproxy));

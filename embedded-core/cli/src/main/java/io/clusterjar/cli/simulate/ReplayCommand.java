@@ -37,6 +37,12 @@ final class ReplayCommand {
             if (OMITTED.contains(name)) {
                 continue;
             }
+            if (name.equals("--sentinel")) {
+                String names =
+                        String.join(",", ShapeOptions.of(parsed.commandSpec()).getSentinel());
+                command.append(option.<Boolean>getValue() ? (" " + name + " " + names).stripTrailing() : "");
+                continue;
+            }
             if (option.arity().max() == 0) {
                 command.append(' ').append(name);
                 continue;

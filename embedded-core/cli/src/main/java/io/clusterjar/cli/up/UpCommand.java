@@ -69,9 +69,6 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin
     private DeploymentOptions shape = new DeploymentOptions();
 
-    @Mixin
-    private NodeOptions nodes = new NodeOptions();
-
     @Option(
             names = "--api-port",
             paramLabel = "N",
@@ -106,8 +103,7 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        shape.validate();
-        nodes.validate(shape);
+        shape.requireSentinelFor("--sentinels", "--sentinel-port");
         String chosenName =
                 name != null ? name : context.variable("CLUSTERJAR_NAME").orElse(null);
         StateDirectory states = new StateDirectory(context);
@@ -158,7 +154,6 @@ public final class UpCommand implements Callable<Integer> {
 
     private RedisDeployment startDeployment(@Nullable String chosenName) {
         DeploymentLauncher launcher = new DeploymentLauncher(shape, builder -> {
-            nodes.applyTo(builder);
             builder.recordRequests(true); // for lost-writes and the console's clients
             if (chosenName != null) {
                 builder.name(chosenName);

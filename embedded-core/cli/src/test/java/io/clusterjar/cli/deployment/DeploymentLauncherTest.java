@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class DeploymentLauncherTest {
     private final DeploymentOptions options = new DeploymentOptions();
@@ -18,7 +19,7 @@ class DeploymentLauncherTest {
 
     @Test
     void shouldUseThePreferredPortOnlyWhenItIsFree() throws IOException {
-        options.setStandalone(true);
+        CommandLine.populateCommand(options, "--standalone");
         int port;
         try (ServerSocket taken = listen()) {
             port = taken.getLocalPort();
@@ -34,8 +35,7 @@ class DeploymentLauncherTest {
 
     @Test
     void shouldMoveTheSentinelsWhenTheirPreferredPortIsInUse() throws IOException {
-        options.setSentinel("orders");
-        options.setSentinels(1);
+        CommandLine.populateCommand(options, "--sentinel=orders", "--sentinels=1");
         try (ServerSocket taken = listen();
                 RedisDeployment deployment = launcher.startPreferring(0, taken.getLocalPort(), warnings::add)) {
             assertThat(((EmbeddedSentinel) deployment).sentinel(0).port()).isNotEqualTo(taken.getLocalPort());

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 @Tag("once")
 class SimulateCommandTest {
@@ -63,6 +65,30 @@ class SimulateCommandTest {
         assertThat(result.exitCode()).isZero();
         assertThat(result.out()).contains("valkey-8.1 cluster, 4 masters", "PASSED: 2 seeds");
         assertThat(result.err().lines()).containsExactly("1 of 2 seeds, 0 failed", "2 of 2 seeds, 0 failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--sentinel | 1 master with 1 replica and 3 sentinels",
+                "--sentinel a,b | 2 masters with 1 replica each and 3 sentinels",
+                "--sentinel=a,b | 2 masters with 1 replica each and 3 sentinels",
+                "--sentinel=false | cluster, 3 masters"
+            })
+    void shouldSimulateOneMasterPerNameWhenSentinelHasNames(String option, String deployment) {
+        Result result = simulate(option + " --seeds 1 --duration 1s --faults none");
+
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(result.out()).contains(deployment);
+    }
+
+    @Test
+    void shouldRepeatTheMasterNamesInTheReplayCommand() {
+        String arguments = "--sentinel a,b --replicas 2";
+        ParseResult parsed = new CommandLine(new ShapeOptions()).parseArgs(arguments.split(" "));
+
+        assertThat(ReplayCommand.of(parsed, "line")).isEqualTo("clusterjar simulate " + arguments + " --replay line");
     }
 
     @Test
@@ -179,7 +205,7 @@ class SimulateCommandTest {
                 "--sentinel --check lost-writes-are-excused | does not support --sentinel",
                 "--workload set --clients 101 | between 1 and 100",
                 "--clients 2 | does not apply",
-                "--standalone --masters 2 | only to a cluster",
+                "--standalone --masters 2 | remove --masters",
                 "--threads 0 | threads=0",
                 "--replay nonsense | does not contain clusterjar-replay:",
                 "--replay x --seeds 1 | --seeds has no effect with --replay"

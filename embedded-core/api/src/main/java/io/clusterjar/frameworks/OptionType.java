@@ -1,0 +1,68 @@
+package io.clusterjar.frameworks;
+
+import io.clusterjar.NodeEngine;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.engine.port.time.Durations;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Converts what a front end holds, such as text or an array, to an option's value. Values can be compared. */
+@FunctionalInterface
+interface OptionType<T> {
+    OptionType<Integer> INT = as(Integer.class);
+    OptionType<Long> LONG = as(Long.class);
+    OptionType<String> TEXT = as(String.class);
+    OptionType<Path> PATH = as(Path.class);
+    OptionType<Boolean> FLAG = (label, raw) -> (Boolean) raw ? true : null;
+    OptionType<List<Integer>> INTS =
+            (label, raw) -> Arrays.stream((int[]) raw).boxed().toList();
+    OptionType<List<String>> NAMES = (label, raw) -> strings(raw);
+
+    /** Paths or {@code classpath:} locations of files that are read at the start. */
+    OptionType<List<String>> FILES = (label, raw) -> strings(raw).isEmpty() ? null : strings(raw);
+
+    OptionType<Duration> DURATION = (label, raw) ->
+            raw instanceof String text ? (text.isBlank() ? null : Durations.parse(label, text)) : (Duration) raw;
+
+    OptionType<NodeEngine> ENGINE = (label, raw) -> (NodeEngine) single(label, raw, "engine");
+
+    OptionType<ServerVersion> VERSION = (label, raw) ->
+            raw instanceof String id ? ServerVersion.parse(id) : (ServerVersion) single(label, raw, "version");
+
+    @SuppressWarnings("unchecked")
+    OptionType<Map<String, String>> PARAMETERS = (label, raw) -> raw instanceof String[] lines
+            ? RedisParameters.parse(label, List.of(lines), false)
+            : (Map<String, String>) raw;
+
+    /**
+     * Returns the value, or null if {@code raw} leaves the option unset.
+     *
+     * @param label the setting as the user typed it
+     */
+    @Nullable
+    T convert(String label, Object raw);
+
+    private static <T> OptionType<T> as(Class<T> type) {
+        return (label, raw) -> type.cast(raw);
+    }
+
+    private static List<?> list(Object raw) {
+        return raw instanceof Object[] array ? List.of(array) : raw instanceof List<?> list ? list : List.of(raw);
+    }
+
+    private static List<String> strings(Object raw) {
+        return list(raw).stream().map(Object::toString).toList();
+    }
+
+    /** An annotation declares an optional enum constant as an array. */
+    private static Object single(String label, Object raw, String noun) {
+        if (list(raw).size() != 1) {
+            throw new IllegalArgumentException(label + "=" + list(raw) + " must contain at most one " + noun);
+        }
+        return list(raw).get(0);
+    }
+}
