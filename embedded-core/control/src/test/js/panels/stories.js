@@ -120,7 +120,7 @@ export function storyTests(harness) {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await startDemo(page, name);
       t.after(() => exitDemo(page));
-      const texts = await page.locator('.demo-steps li span').allTextContents();
+      const texts = await page.locator('.demo-steps li > span').allTextContents();
       assert.equal(texts.filter(text => check.step.test(text)).length, 1, `One step must match ${check.step}`);
 
       for (const [index, text] of texts.entries()) {

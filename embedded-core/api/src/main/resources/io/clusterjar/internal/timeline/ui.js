@@ -256,7 +256,7 @@ function legend() {
   h3('Between lanes'); grid([[pic((p, g) => { g.strokeStyle = c.violet; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('vote requests and votes'), pic((p, g) => { g.strokeStyle = c.bad; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('FAIL message; blue: UPDATE message')],
     [pic(p => p.cross(32, 9, 3.4)), say('above a lane: blocked packets. Zoom in for their paths; dashed: replication, dotted: client'), pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 3, 60, 12); }), say('slots with two owners')]]);
   h3('Keys'); grid([['wheel, + −', 'zoom'], ['drag, ← →', 'pan (also shift + wheel)'], ['↑ ↓, wheel on names', 'scroll lanes'], ['N P', 'next, previous major event'], ['V', 'events that led to the violation'], ['C', 'compress idle periods'], ['F', 'show everything'], ['/', 'search; Enter goes to the next match'], ['E', 'event list'], ['Q', 'collapse idle shards'], ['T', 'light or dark theme'], ...(model.failure ? [['R', 'full report']] : []), ['?', 'this help']].reduce((a, r, i) => { const cells = [key(r[0]), say(r[1])]; i % 2 ? a[a.length - 1].push(...cells) : a.push(cells); return a; }, []));
-  ui.past = past; ui.query = query; const ok = document.createElement('button'); ok.textContent = 'close'; ok.style.marginTop = '16px'; ok.onclick = () => d.close(); d.append(ok); d.showModal();
+  ui.past = past; ui.query = query; const ok = document.createElement('button'); ok.textContent = 'close'; ok.style.marginTop = '16px'; ok.onclick = () => d.close(); d.append(ok); d.showModal(); d.scrollTop = 0;
 }
 
 function brand() {
