@@ -248,7 +248,7 @@ public final class Await {
             ClusterNode.requireIn(deployment, "old", old);
             boolean hasReplicas = false;
             for (ClusterNode node : deployment.nodes()) {
-                hasReplicas = hasReplicas || !node.managedNode().startsAsMaster() || !node.isMaster();
+                hasReplicas = hasReplicas || !node.managedNode().startRole().isMaster() || !node.isMaster();
             }
             String hint = hasReplicas ? "" : ". There is no replica to promote; configure replicas = 1";
             return awaitMaster("the " + subject + " to change from " + old.name() + hint, node -> node != old.server());

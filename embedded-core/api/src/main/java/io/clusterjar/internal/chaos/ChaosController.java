@@ -73,7 +73,7 @@ public final class ChaosController {
                         .distinct()
                         .count()
                 : deployment.nodes().stream()
-                        .filter(node -> Internals.managedNode(node).startsAsMaster())
+                        .filter(node -> Internals.managedNode(node).startRole().isMaster())
                         .count();
         int masters = (int) Math.max(1, found);
         int sentinels =

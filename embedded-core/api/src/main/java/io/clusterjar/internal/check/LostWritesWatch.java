@@ -128,7 +128,7 @@ public final class LostWritesWatch implements Invariant.Watch, ClusterListener {
         NodeStatus status = replica.status();
         Address address = status.masterAddress().orElse(null);
         if (scene.deployment().nodes().stream()
-                .anyMatch(node -> Internals.managedNode(node).wasAt(address))) {
+                .anyMatch(node -> Internals.managedNode(node).addresses().wasAt(address))) {
             TimelineRecorder recorder = Internals.launcher(scene.deployment()).recorder();
             KnownNode master = replica.inspector().config().flag(ConfigKey.CLUSTER_ENABLED)
                     ? replica.cluster().state().myself().master()

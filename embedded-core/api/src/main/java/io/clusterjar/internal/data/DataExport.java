@@ -150,8 +150,9 @@ public final class DataExport {
 
     /** A master that is down has been replaced if there are as many masters as at the start. */
     private static void requireGroupsUp(Deployment deployment, Launcher launcher) {
-        long initial =
-                launcher.nodes().stream().filter(ManagedNode::startsAsMaster).count();
+        long initial = launcher.nodes().stream()
+                .filter(node -> node.startRole().isMaster())
+                .count();
         if (Shards.of(launcher.nodes()).masters().size() >= initial) {
             return;
         }

@@ -2,6 +2,7 @@ package io.clusterjar.internal.deployment;
 
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.NodeStatus;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
@@ -148,7 +149,13 @@ public final class ClusterTopology extends DeploymentTopology {
     /** Returns true if the observer suspects a running node, or knows it under an old address. */
     private boolean suspectsRunning(Server observer, NodeStatus status) {
         for (Server node : nodes()) {
-            if (node.isRunning() && observer.managedNode().doubts(node.managedNode(), status)) {
+            Address address = node.managedNode().address();
+            if (node.isRunning()
+                    && (status.suspected().contains(address)
+                            || status.failed().contains(address)
+                            || !observer.managedNode()
+                                    .addressOf(node.managedNode())
+                                    .equals(address))) {
                 return true;
             }
         }

@@ -56,7 +56,7 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
             return deployment.serverRegistry().serverOf(control.initialMaster());
         }
         return nodes().stream()
-                .filter(node -> node.managedNode().startsAsMaster())
+                .filter(node -> node.managedNode().startRole().isMaster())
                 .findFirst()
                 .orElseGet(() -> deployment.node(0));
     }
@@ -104,7 +104,7 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
     /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
     public void propagateTopology() {
         BooleanSupplier listed = () -> deployment.runningNodes().stream()
-                .allMatch(node -> node.managedNode().listsReplicas());
+                .allMatch(node -> node.managedNode().dataNode().listsAllReplicas());
         if (!deployment.query(listed::getAsBoolean)) {
             InternalCalls.run(deployment.launcher()::announce);
             if (deployment.isNetworkHealthy()) { // a partitioned node would receive the update later

@@ -186,12 +186,12 @@ public final class NodeController implements Resettable {
         deployment.checkOpen();
         deployment.requireEmbedded("restartAs(..)");
         ManagedNode managedNode = node.managedNode();
-        managedNode.checkProfile(profile);
+        managedNode.version().checkProfile(profile);
         ServerProfile old = managedNode.profile();
         try {
             deployment.atSafepoint(() -> {
                 stop(node);
-                managedNode.changeProfile(profile);
+                managedNode.version().changeProfile(profile);
                 deployment.note(node.name() + " restarts as " + profile.id());
                 start(node, false);
             });
@@ -201,7 +201,7 @@ public final class NodeController implements Resettable {
         } catch (StartFailedException e) {
             launcher.ifOpen(() -> {
                 if (node.state() == NodeState.DOWN) {
-                    managedNode.setProfile(old);
+                    managedNode.version().setProfile(old);
                 }
             });
             throw e;

@@ -50,7 +50,7 @@ public final class Relocations {
                 + oldAddress.name().toLowerCase(Locale.ROOT) + ")";
         return relocate(List.of(node), description, () -> {
             Address old = leave(node, oldAddress == OldAddress.SILENT);
-            node.managedNode().moveTo(old.withPort(0));
+            node.managedNode().addresses().moveTo(old.withPort(0));
         });
     }
 
@@ -62,7 +62,7 @@ public final class Relocations {
         String description = "new address of " + node.name() + " (old address taken by " + successor.name() + ")";
         return relocate(List.of(node, successor), description, () -> {
             Address old = leave(node, false);
-            node.managedNode().moveTo(old.withPort(0));
+            node.managedNode().addresses().moveTo(old.withPort(0));
             leave(successor, false);
             assign(successor, old);
             if (originals.containsKey(successor)) {
@@ -119,9 +119,9 @@ public final class Relocations {
     private Address leave(Server node, boolean silent) {
         controller.stopKeepingData(node);
         ManagedNode managedNode = node.managedNode();
-        Address old = managedNode.lastBoundAddress();
+        Address old = managedNode.addresses().lastBoundAddress();
         originals.putIfAbsent(node, old);
-        if (managedNode.hasAddress()) { // otherwise an earlier move has failed to start it
+        if (managedNode.addresses().hasAddress()) { // otherwise an earlier move has failed to start it
             vacated.vacate(node.name(), old, silent);
         }
         return old;
@@ -146,7 +146,7 @@ public final class Relocations {
         for (int i = 0; i < moved.size(); i++) {
             Address original = originals.get(moved.get(i));
             for (Server other : originals.keySet()) {
-                if (other.managedNode().lastBoundAddress().equals(original) && !moved.contains(other)) {
+                if (other.managedNode().addresses().lastBoundAddress().equals(original) && !moved.contains(other)) {
                     moved.add(other);
                 }
             }
@@ -155,7 +155,8 @@ public final class Relocations {
                 moved.stream().filter(node -> node.state() != NodeState.DOWN).toList();
         moved.forEach(node -> leave(node, false));
         for (Server node : moved) {
-            Address original = originals.getOrDefault(node, node.managedNode().lastBoundAddress());
+            Address original =
+                    originals.getOrDefault(node, node.managedNode().addresses().lastBoundAddress());
             assign(node, original);
             controller.note(node, node.name() + " returns to " + original);
         }
@@ -173,7 +174,7 @@ public final class Relocations {
         moved.forEach(node -> launcher.lifecycle().crash(node.managedNode()));
         returnAll();
         vacated.releaseAll();
-        moved.forEach(node -> node.managedNode().forgetFormerAddresses());
-        launcher.nodes().forEach(ManagedNode::forgetFormerAddresses);
+        moved.forEach(node -> node.managedNode().addresses().forgetFormerAddresses());
+        launcher.nodes().forEach(node -> node.addresses().forgetFormerAddresses());
     }
 }

@@ -19,7 +19,7 @@ public final class StandaloneTopology extends DeploymentTopology {
     @Override
     public List<Server> mastersForProxies() {
         return nodes().stream()
-                .filter(node -> node.managedNode().startsAsMaster())
+                .filter(node -> node.managedNode().startRole().isMaster())
                 .toList();
     }
 

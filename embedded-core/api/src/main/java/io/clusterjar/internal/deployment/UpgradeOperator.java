@@ -45,7 +45,7 @@ public final class UpgradeOperator {
             if (!node.isRunning()) {
                 throw failure(node.name() + " is " + node.stateText() + ". Restart or resume it first", null);
             }
-            node.managedNode().checkProfile(Versions.profileOf(version));
+            node.managedNode().version().checkProfile(Versions.profileOf(version));
             if (launcher.query(
                     () -> node.managedNode().hasOpenSlots() || node.inspector().isMigratingAtomically())) {
                 throw failure(node.name() + " is migrating slots. Complete the migration first", null);

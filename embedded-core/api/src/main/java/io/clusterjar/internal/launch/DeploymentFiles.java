@@ -107,7 +107,7 @@ final class DeploymentFiles {
 
     /** Records that a node is down. */
     void onNodeDown(ManagedNode managedNode) {
-        SavedRole role = managedNode.savedRole();
+        SavedRole role = managedNode.startRole().saved();
         if (role != null) {
             saveRole(managedNode, new SavedRole(role.master(), role.demoted(), true, role.address()));
         }
@@ -117,7 +117,7 @@ final class DeploymentFiles {
         if (!role.equals(savedRole(managedNode))) {
             write(nameOf(managedNode.index()), role.toString());
         }
-        managedNode.setSavedRole(role);
+        managedNode.startRole().setSaved(role);
     }
 
     /**
@@ -125,7 +125,7 @@ final class DeploymentFiles {
      * start.
      */
     private @Nullable SavedRole savedRole(ManagedNode managedNode) {
-        SavedRole saved = managedNode.savedRole();
+        SavedRole saved = managedNode.startRole().saved();
         boolean fromPrevious = saved == null
                 && !started
                 && managedNode.index() < previous.roles().size();
@@ -183,7 +183,7 @@ final class DeploymentFiles {
                 }
             }
             return roster.present().stream()
-                    .filter(managedNode -> managedNode.wasAt(address))
+                    .filter(managedNode -> managedNode.addresses().wasAt(address))
                     .map(ManagedNode::name)
                     .findFirst()
                     .orElse(address == null ? null : address.toString());

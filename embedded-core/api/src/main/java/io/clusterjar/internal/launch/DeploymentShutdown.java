@@ -13,7 +13,7 @@ final class DeploymentShutdown {
         CleanupSteps steps = new CleanupSteps();
         for (ManagedNode node : roster.includingRemoved()) {
             if (filesRemain && !node.isDown()) {
-                steps.run(node::shutDownCleanly);
+                steps.run(() -> node.running().shutDownCleanly());
             }
             steps.run(node::onStopped);
             steps.run(node.disk()::close);

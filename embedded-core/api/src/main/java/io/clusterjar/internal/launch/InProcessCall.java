@@ -18,10 +18,10 @@ final class InProcessCall {
 
     /** Runs the command as soon as the node serves clients. Returns true if it has completed. */
     boolean start() {
-        node.runInIteration(() -> {
+        node.commandServer().whenReady(() -> {
             if (reply == null) {
                 reply = command.get();
-                durable = node.promise(false);
+                durable = node.commandServer().durabilityCondition(false);
             }
         });
         return isDone();
@@ -32,7 +32,7 @@ final class InProcessCall {
         if (reply == null) {
             reply = command.get();
         }
-        durable = node.promise(true);
+        durable = node.commandServer().durabilityCondition(true);
         return isDone();
     }
 

@@ -179,7 +179,7 @@ public final class InProcessConnections implements AutoCloseable {
             }
         }
         link.send(args);
-        node.endIteration();
+        node.running().endIteration();
         return reply(link);
     }
 
@@ -199,7 +199,7 @@ public final class InProcessConnections implements AutoCloseable {
                     user.isEmpty()
                             ? new byte[][] {auth, Bytes.utf8(password)}
                             : new byte[][] {auth, Bytes.utf8(user), Bytes.utf8(password)});
-            node.endIteration();
+            node.running().endIteration();
             if (reply(link) == null) { // if the password has changed, the next reply reports that
                 link.discardNextReply();
             }
@@ -211,7 +211,7 @@ public final class InProcessConnections implements AutoCloseable {
     private @Nullable RespValue continueSetup(ManagedNode node, InProcessStream link) {
         while (!setupCommands.isEmpty()) {
             link.send(setupCommands.remove());
-            node.endIteration();
+            node.running().endIteration();
             RespValue reply = reply(link);
             if (reply == null) {
                 return null;

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.node.RedisInstance;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.internal.settings.ClockSettings;
 import io.clusterjar.internal.timeline.EventKind;
@@ -233,7 +234,7 @@ public final class Launcher implements AutoCloseable {
             }
             lifecycle.launch(node);
             try {
-                node.applyInitialRole();
+                node.startRole().applyTo(node);
             } catch (RuntimeException | Error e) {
                 lifecycle.crash(node);
                 throw e;
@@ -282,7 +283,7 @@ public final class Launcher implements AutoCloseable {
         runtime.atSafepoint(() -> {
             ManagedNode node = createAddedNode(roster.nextIndex());
             try {
-                node.setProfile((master == null ? nodes().get(0) : master).profile());
+                node.version().setProfile((master == null ? nodes().get(0) : master).profile());
                 node.deleteFiles(); // a previous deployment may have left files under this name
                 lifecycle.launch(node);
                 if (master != null) {
@@ -362,9 +363,9 @@ public final class Launcher implements AutoCloseable {
             nodes().stream().filter(node -> !node.isDown()).forEach(node -> node.instance()
                     .releaseMovedPorts());
             for (ManagedNode node : nodes()) {
-                if (node.isAsleep() || node.profile() != node.initialProfile()) {
+                if (node.isAsleep() || node.profile() != node.version().initialProfile()) {
                     lifecycle.crash(node); // a sleeping node would not process the reset, and a version needs a restart
-                    node.setProfile(node.initialProfile());
+                    node.version().setProfile(node.version().initialProfile());
                 }
                 if (node.isDown()) {
                     lifecycle.launch(node);
@@ -403,7 +404,9 @@ public final class Launcher implements AutoCloseable {
     public void announce() {
         runtime.atSafepoint(() -> {
             for (ManagedNode node : nodes()) {
-                node.announce();
+                if (!node.isDown() && node.instance() instanceof RedisInstance redis) {
+                    redis.broadcastPong();
+                }
             }
         });
     }

@@ -20,10 +20,14 @@ record MastersBeforeReset(List<ManagedNode> masters) {
      */
     void disconnectClientsOfDemoted() {
         for (ManagedNode node : masters) {
-            if (!node.startsAsMaster()) {
+            if (!node.startRole().isMaster()) {
                 for (String type : List.of("normal", "pubsub")) {
-                    var unused = node.administer(Args.of(
-                            Bytes.latin1("CLIENT"), Bytes.latin1("KILL"), Bytes.latin1("TYPE"), Bytes.latin1(type)));
+                    var unused = node.dataNode()
+                            .executeAsAdmin(Args.of(
+                                    Bytes.latin1("CLIENT"),
+                                    Bytes.latin1("KILL"),
+                                    Bytes.latin1("TYPE"),
+                                    Bytes.latin1(type)));
                 }
             }
         }

@@ -91,8 +91,9 @@ public final class NodeLifecycle {
             EventTrace trace = new EventTrace(launcher, lane, listener);
             NodeProcess process = new NodeProcess(launcher, managedNode, host);
             managedNode.disk().attach(process);
-            ServerInstance instance =
-                    definition.factory().create(ports, config, managedNode.startAddress(), trace, process);
+            ServerInstance instance = definition
+                    .factory()
+                    .create(ports, config, managedNode.addresses().startAddress(), trace, process);
             StateMonitor monitor = createMonitor(managedNode, instance);
             host.attach(
                     () -> {
@@ -121,7 +122,7 @@ public final class NodeLifecycle {
 
     /** Gives a stopped node the address of its next start. Called at a safepoint. */
     public void assignAddress(ManagedNode managedNode, Address address) {
-        managedNode.moveTo(address);
+        managedNode.addresses().moveTo(address);
         recorder.setAddress(lane(managedNode), address);
     }
 
@@ -242,7 +243,7 @@ public final class NodeLifecycle {
                 if (reservePorts) {
                     host.reservePorts();
                 }
-                managedNode.shutDownCleanly();
+                managedNode.running().shutDownCleanly();
                 managedNode.instance().close();
                 managedNode.onStopped();
                 host.kill();
@@ -288,7 +289,7 @@ public final class NodeLifecycle {
      */
     public byte[] execute(ManagedNode managedNode, String... argv) {
         Args args = Args.of(utf8(argv));
-        return callInProcess(managedNode, () -> managedNode.execute(args));
+        return callInProcess(managedNode, () -> managedNode.commandServer().execute(args));
     }
 
     private static byte[][] utf8(String... argv) {
@@ -309,7 +310,7 @@ public final class NodeLifecycle {
     /** Runs a command with binary arguments. See {@link #administer(ManagedNode, String...)}. */
     public byte[] administer(ManagedNode managedNode, byte[]... argv) {
         Args args = Args.of(argv);
-        return callInProcess(managedNode, () -> managedNode.administer(args));
+        return callInProcess(managedNode, () -> managedNode.dataNode().executeAsAdmin(args));
     }
 
     private byte[] callInProcess(ManagedNode managedNode, Supplier<byte[]> command) {
@@ -327,7 +328,7 @@ public final class NodeLifecycle {
     public void runOnNode(ManagedNode managedNode, Runnable action) {
         callOnNode(managedNode, () -> {
             action.run();
-            managedNode.endIteration();
+            managedNode.running().endIteration();
             return null;
         });
     }
@@ -336,7 +337,7 @@ public final class NodeLifecycle {
     public void executeInternal(ManagedNode managedNode, byte[]... argv) {
         callOnNode(managedNode, () -> {
             managedNode.redisNode().executeInternal(Args.of(argv));
-            managedNode.endIteration();
+            managedNode.running().endIteration();
             return null;
         });
     }

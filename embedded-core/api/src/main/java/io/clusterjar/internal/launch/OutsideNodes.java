@@ -27,7 +27,9 @@ public final class OutsideNodes {
                 .filter(node -> !node.isDown())
                 .flatMap(node -> Stream.concat(foreignMaster(node, nodes), slotOwners(launcher, node, nodes)))
                 .filter(address -> address.port() != 0) // the former identity of a node that has lost its files
-                .filter(address -> nodes.stream().noneMatch(node -> node.isAt(address) || node.wasAt(address)))
+                .filter(address -> nodes.stream()
+                        .noneMatch(
+                                node -> node.isAt(address) || node.addresses().wasAt(address)))
                 .findFirst();
     }
 

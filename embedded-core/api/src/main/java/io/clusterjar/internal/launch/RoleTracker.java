@@ -24,7 +24,7 @@ final class RoleTracker implements StateMonitor {
         Address now = node.master();
         if (!Objects.equals(now, master)) {
             master = now;
-            managedNode.setInitialMaster(now);
+            managedNode.startRole().setMaster(now);
         }
     }
 
@@ -32,6 +32,6 @@ final class RoleTracker implements StateMonitor {
     public void recordState() {
         inner.recordState();
         master = node.master();
-        managedNode.setInitialMaster(master);
+        managedNode.startRole().setMaster(master);
     }
 }

@@ -100,7 +100,7 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
             List<String> lines = configLines(managedNodes, masters, sentinel);
             lines.addAll(epochs);
             sentinel.configureMasters(lines, options);
-            managedNode.setRestartAction(instance -> {
+            managedNode.startRole().setRestartAction(instance -> {
                 if (instance instanceof SentinelServer restarted && !restarted.hasConfigFile()) {
                     restarted.configureMasters(plain, options);
                 }

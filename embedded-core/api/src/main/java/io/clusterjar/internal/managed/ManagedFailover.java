@@ -190,7 +190,7 @@ public final class ManagedFailover {
         Address address = master.address().connectable();
         boolean masterServes = health.passes(master) && master.redisNode().isMaster();
         for (ManagedNode node : launcher.nodes()) {
-            node.setInitialMaster(node == master ? null : address);
+            node.startRole().setMaster(node == master ? null : address);
             if (node == master
                     || !masterServes
                     || !health.passes(node)
@@ -288,7 +288,7 @@ public final class ManagedFailover {
         abort("the deployment was reset");
         configureNodes();
         unavailableSinceNs = AVAILABLE;
-        if (!group.master().startsAsMaster()) {
+        if (!group.master().startRole().isMaster()) {
             disconnectClients(group.master());
         }
     }

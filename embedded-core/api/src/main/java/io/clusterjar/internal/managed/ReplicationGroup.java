@@ -28,7 +28,7 @@ final class ReplicationGroup {
 
     private static ManagedNode configuredMaster(Launcher launcher) {
         return launcher.nodes().stream()
-                .filter(ManagedNode::startsAsMaster)
+                .filter(node -> node.startRole().isMaster())
                 .findFirst()
                 .orElse(launcher.nodes().get(0));
     }
@@ -37,7 +37,7 @@ final class ReplicationGroup {
     void reset() {
         master = configuredMaster(launcher);
         synced.clear();
-        launcher.nodes().stream().filter(node -> !node.startsAsMaster()).forEach(synced::add);
+        launcher.nodes().stream().filter(node -> !node.startRole().isMaster()).forEach(synced::add);
     }
 
     ManagedNode master() {

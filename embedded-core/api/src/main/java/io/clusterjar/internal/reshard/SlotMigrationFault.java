@@ -166,7 +166,9 @@ public final class SlotMigrationFault implements Fault {
     }
 
     private boolean reportsOwner(Server node, Server owner) {
-        return node.managedNode().seesAsOwner(slot, owner.managedNode());
+        return node.managedNode()
+                .ownerOf(slot)
+                .equals(Optional.of(owner.managedNode().address()));
     }
 
     /** Migrates keys. A stale copy on a node that does not own the slot is deleted if the destination has the key. */

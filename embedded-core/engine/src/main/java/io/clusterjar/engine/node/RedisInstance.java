@@ -1,15 +1,12 @@
 package io.clusterjar.engine.node;
 
-import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A Redis node as its deployment sees it: an embedded node or a {@code redis-server} process. */
-public interface RedisInstance extends ServerInstance {
+public interface RedisInstance extends CommandServer {
     NodeStatus status();
 
     String replicationId();
@@ -43,12 +40,6 @@ public interface RedisInstance extends ServerInstance {
     void replicateFrom(Address master);
 
     /**
-     * Runs a command with all permissions and without blocking, and returns the RESP2 reply. The write may not be
-     * durable yet; see {@link #durabilityCondition}.
-     */
-    byte[] execute(Args args);
-
-    /**
      * Runs a command like {@link #execute}, but under its original name, whatever {@code rename-command} configures.
      */
     default byte[] executeAsAdmin(Args args) {
@@ -59,22 +50,4 @@ public interface RedisInstance extends ServerInstance {
     default @Nullable String replicaRejection() {
         return null;
     }
-
-    /** Runs {@code action} when a client would be served: immediately, unless a script is blocking the node. */
-    default void whenReady(Runnable action) {
-        action.run();
-    }
-
-    /**
-     * Returns a condition that becomes true when all writes so far satisfy the fsync policy, or null if they already
-     * do. It must be evaluated between iterations.
-     *
-     * @param now true to fsync before returning, which blocks the other nodes on the event loop
-     */
-    default @Nullable BooleanSupplier durabilityCondition(boolean now) {
-        return null;
-    }
-
-    /** Returns the node's commands, with subcommands after their containers. */
-    List<CommandSpec> commands();
 }

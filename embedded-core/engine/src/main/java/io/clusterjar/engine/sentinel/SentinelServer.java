@@ -14,9 +14,9 @@ import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.ServerMode;
 import io.clusterjar.engine.node.ClientListeners;
+import io.clusterjar.engine.node.CommandServer;
 import io.clusterjar.engine.node.NodePorts;
 import io.clusterjar.engine.node.ProcessControl;
-import io.clusterjar.engine.node.ServerInstance;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Listener;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * A sentinel: an engine restricted to Sentinel commands, the state machine and the configuration file. Accessed only on
  * the node's thread or at a safepoint.
  */
-public final class SentinelServer implements ServerInstance {
+public final class SentinelServer implements CommandServer {
     static final String HELLO_CHANNEL = "__sentinel__:hello";
 
     private static final String FILE = "sentinel.conf";
@@ -302,6 +302,7 @@ public final class SentinelServer implements ServerInstance {
     }
 
     /** Executes a command as a superuser and returns the RESP2 reply. */
+    @Override
     public byte[] execute(Args args) {
         return engine.inProcessCalls().execute(0, args);
     }
@@ -311,6 +312,7 @@ public final class SentinelServer implements ServerInstance {
         return new DryRun(engine.access(), engine.commands());
     }
 
+    @Override
     public List<CommandSpec> commands() {
         return engine.commands().specs();
     }

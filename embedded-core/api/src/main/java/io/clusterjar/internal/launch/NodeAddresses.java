@@ -1,0 +1,77 @@
+package io.clusterjar.internal.launch;
+
+import io.clusterjar.engine.port.net.Address;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The current, next and former addresses of a {@link ManagedNode}. Changed only at safepoints. */
+public final class NodeAddresses {
+    /** The address for the next start. A chosen port is kept. */
+    private Address startAddress;
+
+    private volatile Address address;
+    /** The addresses that the node has left since the last reset. */
+    private volatile List<Address> formerAddresses = List.of();
+
+    NodeAddresses(Address initial) {
+        startAddress = initial;
+        address = initial;
+    }
+
+    Address current() {
+        return address;
+    }
+
+    /** Records the address that a new incarnation has bound. */
+    void onLaunched(Address bound) {
+        startAddress = bound;
+        address = bound;
+    }
+
+    /** Records the address at which the running server listens, and returns true if it has changed. */
+    boolean update(Address now) {
+        boolean moved = !now.equals(address);
+        address = now;
+        return moved;
+    }
+
+    boolean hasMoved() {
+        return !formerAddresses.isEmpty();
+    }
+
+    Address startAddress() {
+        return startAddress;
+    }
+
+    /** Returns false if the next start selects a free port. */
+    public boolean hasAddress() {
+        return startAddress.port() != 0;
+    }
+
+    /** Returns the address of the last start, or the one that has been assigned since. */
+    public Address lastBoundAddress() {
+        return hasAddress() ? startAddress : address;
+    }
+
+    /** Sets the address of the next start. The node must be down. Port 0 selects a free port. */
+    public void moveTo(Address next) {
+        if (!wasAt(address)) {
+            formerAddresses = Stream.concat(formerAddresses.stream(), Stream.of(address.connectable()))
+                    .toList();
+        }
+        startAddress = next;
+        if (hasAddress()) {
+            address = next;
+        }
+    }
+
+    /** Returns true if the node has left {@code target} since the last reset. */
+    public boolean wasAt(@Nullable Address target) {
+        return target != null && formerAddresses.contains(target.connectable());
+    }
+
+    public void forgetFormerAddresses() {
+        formerAddresses = List.of();
+    }
+}
