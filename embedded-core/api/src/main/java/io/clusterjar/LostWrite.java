@@ -115,6 +115,29 @@ public final class LostWrite {
         return loss.reason();
     }
 
+    /**
+     * Returns true if Redis' guarantees permit this loss. Replication is asynchronous, so they permit most losses in a
+     * failover or crash. A cluster limits how old such a write can be, and how long a replaced master can acknowledge
+     * writes; {@link io.clusterjar.check.LossChecker} lists the rules. The limits follow from the nodes' configuration,
+     * with a tolerance of 2s. A loss that is not permitted points to a server bug or to an unsafe administrative
+     * command.
+     *
+     * @since 0.2.0
+     */
+    public boolean isPermitted() {
+        return loss.permitted();
+    }
+
+    /**
+     * Returns why the loss is or is not {@linkplain #isPermitted permitted}, as a clause such as
+     * {@code node-6 took over before it had received the write}.
+     *
+     * @since 0.2.0
+     */
+    public String explanation() {
+        return loss.explanation();
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof LostWrite write && loss.equals(write.loss);
@@ -125,7 +148,7 @@ public final class LostWrite {
         return loss.hashCode();
     }
 
-    /** Returns two lines: who acknowledged the write, and what discarded it. */
+    /** Returns two lines: who acknowledged the write; what discarded it, and whether Redis permits that. */
     @Override
     public String toString() {
         return loss.toString();

@@ -487,7 +487,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public LostWrites lostWrites() {
-        return new LostWrites(Findings.ofWrites(this));
+        return new LostWrites(Findings.ofWrites(internal()));
     }
 
     /**

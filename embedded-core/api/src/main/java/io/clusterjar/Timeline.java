@@ -268,7 +268,7 @@ public final class Timeline {
     }
 
     Recording recording() {
-        return ClientEvents.recordingOf(deployment);
+        return ClientEvents.recordingOf(deployment.internal());
     }
 
     /**

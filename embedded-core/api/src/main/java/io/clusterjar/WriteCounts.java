@@ -23,7 +23,7 @@ public final class WriteCounts {
     }
 
     static List<WriteCounts> listOf(RedisDeployment deployment) {
-        RequestRecording recording = Findings.requireRecording(deployment, "writeCounts()");
+        RequestRecording recording = Findings.requireRecording(deployment.internal(), "writeCounts()");
         return deployment.queryEvenIfClosed(recording::writeTallies).entrySet().stream()
                 .map(entry -> new WriteCounts(entry.getKey(), entry.getValue()))
                 .toList();

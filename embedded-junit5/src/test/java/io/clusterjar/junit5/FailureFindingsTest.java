@@ -61,7 +61,8 @@ class FailureFindingsTest {
                         Redis state at test failure:
                         1 acknowledged write was lost:
                           SET {cart:42}:gift  from z1, acknowledged by node-3 at T during "isolation of node-3";
-                                              discarded at T when node-3 resynchronized from node-6
+                                              discarded at T when node-3 resynchronized from node-6 \
+                        (permitted: node-6 took over before it had received the write)
                         """)
                 .containsOnlyOnce("  node-3 127.0.0.1:")
                 .contains("faults:\n  at T, healed at T: isolation of ");

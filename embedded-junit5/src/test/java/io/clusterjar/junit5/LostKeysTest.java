@@ -10,6 +10,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
 import io.clusterjar.LostWrite;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.report.FindingSections;
 import io.clusterjar.internal.report.Section;
 import java.time.Duration;
@@ -148,7 +149,10 @@ class LostKeysTest {
     }
 
     private static Section.Item reported(EmbeddedRedis redis, String message) {
-        return FindingSections.of(redis, message).get(0).items().get(0);
+        return FindingSections.of(Handles.deployment(redis), message)
+                .get(0)
+                .items()
+                .get(0);
     }
 
     @ParameterizedTest

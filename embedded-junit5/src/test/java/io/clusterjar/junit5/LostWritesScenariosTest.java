@@ -14,6 +14,7 @@ import io.clusterjar.LocalClient;
 import io.clusterjar.LostWrite;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ReshardStep;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.findings.Findings;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.io.IOException;
@@ -87,7 +88,8 @@ class LostWritesScenariosTest {
         lettuce.incr("n");
 
         assertThat(lettuce.get("unanswered")).isEqualTo("1");
-        assertThat(Findings.of(redis).orElseThrow().duplicates()).isEmpty();
+        assertThat(Findings.of(Handles.deployment(redis)).orElseThrow().duplicates())
+                .isEmpty();
         redis.node(0).crash();
         assertThat(lostRequests(redis)).containsExactly("INCR n", "INCR n");
     }

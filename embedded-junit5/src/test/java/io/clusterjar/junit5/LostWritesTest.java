@@ -11,6 +11,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.LostWrite;
 import io.clusterjar.Moment;
 import io.clusterjar.RequestPattern;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.findings.Findings;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +58,8 @@ class LostWritesTest {
         assertThat(cluster.lostWrites().toString())
                 .matches(
                         "1 acknowledged write was lost:\n  SET \\{cart:42}:gift  from shop, acknowledged by node-\\d at"
-                                + " \\d+\\.\\ds during \".+\";\n {22}discarded at .+s when node-\\d resynchronized from node-\\d");
+                                + " \\d+\\.\\ds during \".+\";\n {22}discarded at .+s when node-\\d resynchronized from node-\\d"
+                                + " \\(permitted: node-\\d took over before it had received the write\\)");
         cluster.reset();
         assertThat(cluster).hasNoLostWrites();
     }
@@ -126,7 +128,7 @@ class LostWritesTest {
             assertThatThrownBy(() -> retry.aclSetUser("bob", "hunter2")).isInstanceOf(JedisException.class);
             retry.configSet("masterauth", "hunter2");
         }
-        Findings findings = Findings.of(redis).orElseThrow();
+        Findings findings = Findings.of(Handles.deployment(redis)).orElseThrow();
         assertThat(findings.duplicates()).hasSize(1);
         assertThat(findings.errors()).hasSize(1);
         assertThat(findings.toString()).contains("masterauth").doesNotContain("hunter2");

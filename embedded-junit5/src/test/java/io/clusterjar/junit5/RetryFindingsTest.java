@@ -11,6 +11,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.Moment;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RequestPattern;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.report.FindingSections;
 import io.clusterjar.internal.report.Section;
 import io.lettuce.core.RedisClient;
@@ -63,7 +64,7 @@ class RetryFindingsTest {
     }
 
     private static List<String> findings(RedisDeployment deployment) {
-        return FindingSections.of(deployment, "").stream()
+        return FindingSections.of(Handles.deployment(deployment), "").stream()
                 .map(Section::heading)
                 .filter(heading -> heading.contains("executed"))
                 .toList();

@@ -1,7 +1,8 @@
 package io.clusterjar.check;
 
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.check.ElectionInvariants;
-import io.clusterjar.internal.check.LostWritesWatch;
+import io.clusterjar.internal.check.LostWritesCheck;
 import io.clusterjar.internal.check.OwnershipInvariants;
 import io.clusterjar.internal.check.ReplicationInvariants;
 import io.clusterjar.internal.check.SentinelInvariants;
@@ -178,17 +179,28 @@ public final class Invariants {
     /**
      * Returns the invariant that acknowledged writes are lost only where a contract permits it.
      *
-     * <p>The workload must record its writes in {@link Scene#history}, with a {@link Receipt} for each acknowledged
-     * one. Values, members and elements must be unique within a key. Every key is read at the end of the run. Data that
-     * a node held before a restart may be lost, regardless of its persistence settings. Sentinel deployments are not
-     * supported.
+     * <p>The workload must record its writes in {@link Scene#history}. Values, members and elements must be unique
+     * within a key. Every key is read at the end of the run. A missing write is a violation unless the replication
+     * history shows what discarded it, and the rules of {@link LossChecker} permit that. The history covers the last
+     * 64 MB of writes, about 800,000.
      *
      * @param contract the permitted losses
      * @return the invariant
      */
     public static Invariant lostWritesAreExcused(LossContract contract) {
         Objects.requireNonNull(contract, "contract");
-        return new ElectionInvariants.NamedInvariant(
-                LostWritesWatch.NAME, scene -> new LostWritesWatch(scene, contract));
+        return new ElectionInvariants.NamedInvariant(LostWritesCheck.NAME, scene -> {
+            LostWritesCheck check = new LostWritesCheck(
+                    Handles.deployment(scene.deployment()), scene.history(), scene.nowMs(), contract);
+            return new Invariant.Watch() {
+                @Override
+                public void atEnd() {
+                    Verdict verdict = check.report().verdict();
+                    if (!verdict.isPass()) {
+                        throw new InvariantViolation(LostWritesCheck.NAME, verdict.explanation());
+                    }
+                }
+            };
+        });
     }
 }

@@ -1,7 +1,10 @@
 package io.clusterjar.check;
 
-import io.clusterjar.internal.check.LossAnalysis;
-import io.clusterjar.internal.check.LossWindows;
+import io.clusterjar.internal.check.MissingWrites;
+import io.clusterjar.internal.findings.LossRules;
+import io.clusterjar.internal.findings.LossRules.Judgement;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 
@@ -26,10 +29,18 @@ import java.util.Objects;
  * empty before it is replaced may lose all earlier writes. After a manual failover the window is longer, and the
  * replica's data may be of any age.
  *
+ * <p>This class is for histories that were recorded elsewhere. For a running deployment,
+ * {@link io.clusterjar.LostWrite#isPermitted}, {@link WriteLedger} and {@link Invariants#lostWritesAreExcused} apply the
+ * same rules to its replication history. They also excuse losses after a promotion without an election, which no
+ * timeout limits, losses in a slot migration whose source or target was replaced, and writes on replicas.
+ *
  * @since 0.1.0
  */
 public final class LossChecker implements Checker {
-    private final LossAnalysis analysis;
+    private static final Judgement NO_RECEIPT =
+            new Judgement(null, false, "it has no receipt, so the acknowledging node is unknown");
+
+    private final LossRules rules;
 
     /** Creates a checker that treats every lost write as a violation. */
     public LossChecker() {
@@ -45,7 +56,7 @@ public final class LossChecker implements Checker {
     public LossChecker(LossContract contract, List<Succession> successions) {
         Objects.requireNonNull(contract, "contract");
         Objects.requireNonNull(successions, "successions");
-        analysis = new LossAnalysis(new LossWindows(contract), successions, (node, key) -> false);
+        rules = new LossRules(contract, successions, succession -> false);
     }
 
     @Override
@@ -60,6 +71,32 @@ public final class LossChecker implements Checker {
      * @return the lost writes, each with its reason
      */
     public LossReport report(History history) {
-        return analysis.report(history);
+        MissingWrites missing = MissingWrites.of(history);
+        List<LossRules.Write> located = new ArrayList<>();
+        for (Operation write : missing.writes()) {
+            if (write.receipt() != null) {
+                located.add(locate(write, write.receipt()));
+            }
+        }
+        Iterator<Judgement> judged = rules.judge(located).iterator();
+        List<LossReport.Loss> losses = new ArrayList<>();
+        for (Operation write : missing.writes()) {
+            losses.add((write.receipt() == null ? NO_RECEIPT : judged.next()).of(write));
+        }
+        return new LossReport(missing.acknowledged(), losses);
+    }
+
+    /** The write may have executed at any time before its reply arrived. */
+    private static LossRules.Write locate(Operation write, Receipt receipt) {
+        return new LossRules.Write(
+                receipt.node(),
+                Long.MIN_VALUE,
+                write.invokedNs(),
+                write.returnedNs(),
+                receipt.history(),
+                receipt.confirmedBy(),
+                (succession, id) -> !succession.isEmptyRestart()
+                        && !LossRules.hasOtherReplicationId(succession, id)
+                        && receipt.offsetBytes() <= succession.offsetBytes());
     }
 }

@@ -80,8 +80,7 @@ public interface Scene {
     <T> T shared(Class<T> kind, Supplier<T> make);
 
     /**
-     * Registers a listener for node events until the scene ends. Keep a reference to the listener, because the scene
-     * may hold it weakly.
+     * Registers a listener for node events until the scene ends.
      *
      * @param listener the listener
      */

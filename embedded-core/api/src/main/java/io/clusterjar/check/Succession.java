@@ -96,9 +96,66 @@ public record Succession(
         return new Succession(atNs, master, successor, offsetBytes, id, stoodStill, byHand);
     }
 
-    /** {@return a copy that is marked as a manual failover, as by {@code CLUSTER FAILOVER}} */
+    /**
+     * Same as {@link #asManual}.
+     *
+     * @return the modified copy
+     * @deprecated Use {@link #asManual}.
+     */
+    @Deprecated(since = "0.2.0")
     public Succession orderedByHand() {
+        return asManual();
+    }
+
+    /**
+     * {@return a copy that is marked as a manual failover, as by {@code CLUSTER FAILOVER}}
+     *
+     * @since 0.2.0
+     */
+    public Succession asManual() {
         return new Succession(atNs, master, successor, offsetBytes, history, stoodStill, true);
+    }
+
+    /**
+     * {@return how long the master was paused around the event} This is the component {@code stoodStill}.
+     *
+     * @since 0.2.0
+     */
+    public Duration pause() {
+        return stoodStill;
+    }
+
+    /**
+     * {@return true for a manual failover} This is the component {@code byHand}.
+     *
+     * @since 0.2.0
+     */
+    public boolean isManual() {
+        return byHand;
+    }
+
+    /**
+     * Same as {@link #pause}.
+     *
+     * @return the pause
+     * @deprecated Use {@link #pause}.
+     */
+    @Deprecated(since = "0.2.0")
+    @Override
+    public Duration stoodStill() {
+        return stoodStill;
+    }
+
+    /**
+     * Same as {@link #isManual}.
+     *
+     * @return true for a manual failover
+     * @deprecated Use {@link #isManual}.
+     */
+    @Deprecated(since = "0.2.0")
+    @Override
+    public boolean byHand() {
+        return byHand;
     }
 
     /** {@return true if the master restarted without its data} */

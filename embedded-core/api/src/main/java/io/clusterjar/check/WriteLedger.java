@@ -3,12 +3,13 @@ package io.clusterjar.check;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.check.DeploymentScene;
-import io.clusterjar.internal.check.LostWritesWatch;
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.check.LostWritesCheck;
+import io.clusterjar.internal.deployment.Server;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * A record of the writes of any client, which reports the acknowledged writes that were lost and whether Redis'
@@ -26,32 +27,36 @@ import java.util.Optional;
  * write; in a simulation, use the threads of the run. If a write throws, the ledger records an unknown outcome and
  * rethrows the exception.
  *
- * <p>Data that a node held before a restart may be lost, regardless of its persistence settings. Test AOF durability
- * separately.
+ * <p>{@link RedisDeployment#lostWrites} lists the lost writes of every client without a ledger, and judges them by the
+ * same rules. A ledger also reads the keys back, so it detects a write that is missing for any other reason. While a
+ * ledger is reachable, the deployment keeps up to 64 MB of its latest writes, about 800,000.
  *
  * @since 0.1.0
  */
 public final class WriteLedger {
-    private final Scene scene;
-    private final LostWritesWatch losses;
+    private final RedisDeployment deployment;
+    private final History history;
+    private final LostWritesCheck losses;
 
-    private WriteLedger(Scene scene, LossContract contract) {
-        this.scene = scene;
-        this.losses = new LostWritesWatch(scene, contract);
+    private WriteLedger(RedisDeployment deployment, History history, long nowMs, LossContract contract) {
+        this.deployment = deployment;
+        this.history = history;
+        this.losses = new LostWritesCheck(Handles.deployment(deployment), history, nowMs, contract);
     }
 
     /**
      * Starts a ledger for a deployment in real or virtual time.
      *
-     * @param deployment a cluster or standalone deployment
+     * @param deployment a deployment of embedded nodes
      * @param contract the permitted losses
      * @return the ledger
-     * @throws IllegalArgumentException if the deployment has sentinels
      */
     public static WriteLedger of(RedisDeployment deployment, LossContract contract) {
         Objects.requireNonNull(contract, "contract");
         Objects.requireNonNull(deployment, "deployment");
-        return of(new DeploymentScene(deployment), contract);
+        LongSupplier nowNs = Handles.deployment(deployment).launcher().runtime().time()::nowNs;
+        long startNs = nowNs.getAsLong();
+        return new WriteLedger(deployment, new History(() -> nowNs.getAsLong() - startNs), 0, contract);
     }
 
     /**
@@ -60,12 +65,11 @@ public final class WriteLedger {
      * @param scene the scene, such as a simulation run
      * @param contract the permitted losses
      * @return the ledger
-     * @throws IllegalArgumentException if the deployment has sentinels
      */
     public static WriteLedger of(Scene scene, LossContract contract) {
         Objects.requireNonNull(contract, "contract");
         Objects.requireNonNull(scene, "scene");
-        return new WriteLedger(scene, contract);
+        return new WriteLedger(scene.deployment(), scene.history(), scene.nowMs(), contract);
     }
 
     /**
@@ -102,7 +106,7 @@ public final class WriteLedger {
     }
 
     private void write(Kind kind, String key, String argument, Runnable write) {
-        History.Pending pending = scene.history().invoke("ledger", kind, key, argument);
+        History.Pending pending = history.invoke("ledger", kind, key, argument);
         try {
             write.run();
         } catch (RuntimeException | Error e) {
@@ -114,10 +118,9 @@ public final class WriteLedger {
 
     /** Returns a receipt from the master that has the write, or empty if that master has already failed. */
     private Optional<Receipt> receipt(Kind kind, String key, String argument) {
-        return Internals.launcher(scene.deployment()).query(() -> {
-            losses.onChange();
-            for (ClusterNode node : scene.deployment().nodes()) {
-                if (node.isRunning() && node.isMaster() && containsWrite(node, kind, key, argument)) {
+        return Handles.deployment(deployment).query(() -> {
+            for (ClusterNode node : deployment.nodes()) {
+                if (node.isRunning() && node.isMaster() && containsWrite(Handles.server(node), kind, key, argument)) {
                     return Optional.of(Receipt.of(node));
                 }
             }
@@ -125,12 +128,12 @@ public final class WriteLedger {
         });
     }
 
-    private static boolean containsWrite(ClusterNode node, Kind kind, String key, String argument) {
+    private static boolean containsWrite(Server node, Kind kind, String key, String argument) {
         try {
             return switch (kind) {
-                case ADD -> Long.valueOf(1).equals(Internals.administer(node, "SISMEMBER", key, argument));
-                case APPEND -> Internals.administer(node, "LPOS", key, argument) != null;
-                default -> argument.equals(Internals.administer(node, "GET", key));
+                case ADD -> Long.valueOf(1).equals(node.administer("SISMEMBER", key, argument));
+                case APPEND -> node.administer("LPOS", key, argument) != null;
+                default -> argument.equals(node.administer("GET", key));
             };
         } catch (RedisErrorException e) {
             return false; // the node does not serve the key, or the key has another type
@@ -149,6 +152,6 @@ public final class WriteLedger {
 
     /** {@return all operations of the ledger's history in invocation order, including the reads of earlier reports} */
     public List<Operation> writes() {
-        return scene.history().operations();
+        return history.operations();
     }
 }

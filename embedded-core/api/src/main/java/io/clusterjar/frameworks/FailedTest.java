@@ -3,6 +3,7 @@ package io.clusterjar.frameworks;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.TimelineReports;
 import io.clusterjar.internal.report.DeploymentSummary;
@@ -121,7 +122,7 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
         List<String> unabridged = new ArrayList<>(before);
         List<Section> sections = new ArrayList<>();
         try {
-            List<Section> findings = FindingSections.of(deployment, message);
+            List<Section> findings = FindingSections.of(Handles.deployment(deployment), message);
             findings.stream()
                     .filter(finding -> !message.contains(finding.heading()))
                     .forEach(sections::add);

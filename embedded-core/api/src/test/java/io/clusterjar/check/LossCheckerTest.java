@@ -3,17 +3,10 @@ package io.clusterjar.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.internal.check.DeploymentScene;
-import io.clusterjar.internal.check.LossAnalysis;
-import io.clusterjar.internal.check.LossWindows;
-import io.clusterjar.internal.check.LostWritesWatch;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.WritesBesideNodes;
 import io.clusterjar.simulation.plan.FaultPlan;
-import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,41 +160,6 @@ class LossCheckerTest {
         assertThat(report(CONTRACT, paused).verdict().isPass()).isTrue();
     }
 
-    /** A pause at another time does not extend the window in which a replaced master may acknowledge writes. */
-    @Test
-    void shouldExcuseLongerOnlyForPausesAroundThePromotion() {
-        Duration nodeTimeout = Duration.ofSeconds(2);
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                .masters(3)
-                .replicas(1)
-                .nodeTimeout(nodeTimeout)
-                .startStepped(1)) {
-            Scene scene = new DeploymentScene(cluster);
-            LostWritesWatch losses = new LostWritesWatch(scene, LossContract.of(nodeTimeout));
-            ClusterNode master = cluster.masterOf("k");
-            master.pause();
-            master.crash();
-            master.restart();
-            cluster.clock().advance(Duration.ofMinutes(10));
-
-            master.pause();
-            cluster.clock().advance(Duration.ofMinutes(1));
-            assertThat(cluster.masterOf("k")).isNotEqualTo(master);
-            master.resume();
-            acknowledge(scene, master, "a");
-            cluster.clock().advance(Duration.ofMinutes(1));
-            acknowledge(scene, master, "b");
-            master.pause();
-            cluster.clock().advance(Duration.ofMinutes(1));
-            master.resume();
-            cluster.await().converged();
-
-            assertThat(losses.report().inexcusable())
-                    .extracting(loss -> loss.write().argument())
-                    .containsExactly("b");
-        }
-    }
-
     /** With a slow clock, a replaced master detects its isolation later. */
     @ParameterizedTest
     @ValueSource(
@@ -220,11 +178,6 @@ class LossCheckerTest {
                 .assertPassed();
     }
 
-    /** Records an acknowledged {@code SADD} that the master never executed. */
-    private static void acknowledge(Scene scene, ClusterNode master, String member) {
-        scene.history().invoke("c", Kind.ADD, "k", member).ok(null, new Receipt(master.name(), Long.MAX_VALUE, ""));
-    }
-
     @Test
     void shouldFailWhenTheWriteIsTooOldForAValidReplica() {
         add("a", 100, "m", 10);
@@ -236,6 +189,20 @@ class LossCheckerTest {
                 new LossContract(Duration.ofSeconds(15), 0, Duration.ofSeconds(10), Duration.ZERO, Duration.ZERO);
         assertThat(report(anyAge, promotion(400, "m", "r", 5)).verdict().isPass())
                 .isTrue();
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void shouldExcuseAWriteOfAnyAgeWhenTheFailoverWasManual() {
+        add("a", 100, "m", 10);
+        members();
+        Succession automatic = promotion(400, "m", "r", 5).withPause(Duration.ofSeconds(1));
+        Succession manual = automatic.asManual();
+
+        assertThat(report(CONTRACT, manual).verdict().isPass()).isTrue();
+        assertThat(automatic.orderedByHand()).isEqualTo(manual);
+        assertThat(List.of(manual.isManual(), manual.byHand())).containsOnly(true);
+        assertThat(List.of(manual.pause(), manual.stoodStill())).containsOnly(Duration.ofSeconds(1));
     }
 
     @Test
@@ -343,28 +310,6 @@ class LossCheckerTest {
     }
 
     @Test
-    void shouldRejectSentinelDeployments() {
-        try (EmbeddedSentinel redis = EmbeddedSentinel.builder().startStepped(1)) {
-            assertThatThrownBy(() -> WriteLedger.of(redis, CONTRACT))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("only for EmbeddedCluster and EmbeddedRedis");
-        }
-    }
-
-    /** Tests can share a deployment and each create a ledger, so the deployment must not retain ledgers. */
-    @Test
-    void shouldReleaseALedgerWhenItIsUnreachable() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(1).startStepped(1)) {
-            WeakReference<Object> reference =
-                    new WeakReference<>(new LostWritesWatch(new DeploymentScene(cluster), CONTRACT));
-            for (int i = 0; i < 100 && reference.get() != null; i++) {
-                System.gc();
-            }
-            assertThat(reference.get()).isNull();
-        }
-    }
-
-    @Test
     void shouldExcuseWhenThePromotedReplicaHadAnotherReplicationId() {
         operations.add(new Operation(
                 "c",
@@ -383,22 +328,6 @@ class LossCheckerTest {
                 .isTrue();
         assertThat(report(CONTRACT, promotion.withHistory("new")).verdict().isViolation())
                 .isTrue();
-    }
-
-    @Test
-    void shouldExcuseLossInAMigratedSlotOnlyWhenSourceOrTargetWasReplaced() {
-        add("a", 100, "source", 10);
-        members();
-
-        for (String replaced : List.of("source", "target", "other")) {
-            LossAnalysis analysis = new LossAnalysis(
-                    new LossWindows(CONTRACT),
-                    List.of(promotion(110, replaced, "r", 900)),
-                    (node, key) -> key.equals("k") && !node.equals("other"));
-            assertThat(analysis.report(History.of(operations)).verdict().isPass())
-                    .as(replaced)
-                    .isEqualTo(!replaced.equals("other"));
-        }
     }
 
     @Test
@@ -440,7 +369,10 @@ class LossCheckerTest {
                         () -> new LossContract(Duration.ofDays(1), 1001, Duration.ZERO, Duration.ZERO, Duration.ZERO))
                 .hasMessage("validityFactor=1001 must be between 0 and 1000");
         Duration longest = Duration.ofDays(100);
-        assertThat(new LossWindows(new LossContract(longest, 1000, longest, longest, longest)).maxAgeNs())
-                .isPositive();
+        add("a", 100, "m", 10);
+        members();
+        LossContract widest = new LossContract(longest, 1000, longest, longest, longest);
+        assertThat(report(widest, promotion(400, "m", "r", 5)).verdict().isPass())
+                .isTrue();
     }
 }

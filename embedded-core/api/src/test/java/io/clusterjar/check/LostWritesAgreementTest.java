@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.LostWrite;
 import io.clusterjar.LostWrites;
-import io.clusterjar.internal.check.LostWritesWatch;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.WritesBesideNodes;
 import io.clusterjar.simulation.plan.FaultMix;
@@ -16,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares {@code lostWrites()} with the loss checker. {@code -Dclusterjar.test.seeds=1000} widens the simulation. */
+/** Compares {@code lostWrites()} with the keys that are read back. {@code -Dclusterjar.test.seeds=1000} widens the simulation. */
 @Tag("once")
 class LostWritesAgreementTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
@@ -59,7 +58,7 @@ class LostWritesAgreementTest {
 
         @Override
         public Watch begin(Scene scene) {
-            LostWritesWatch checker = new LostWritesWatch(scene, LossContract.of(NODE_TIMEOUT));
+            WriteLedger checker = WriteLedger.of(scene, LossContract.of(NODE_TIMEOUT));
             return new Watch() {
                 @Override
                 public void atEnd() {
@@ -71,12 +70,12 @@ class LostWritesAgreementTest {
         private void compare(LossReport report, Scene scene) {
             LostWrites found = scene.deployment().lostWrites();
             Set<String> expected = new TreeSet<>();
-            report.lost()
-                    .forEach(loss ->
-                            expected.add(loss.write().key() + " " + loss.write().argument()));
+            report.lost().forEach(loss -> expected.add(textOf(loss)));
+            Set<String> judged = new TreeSet<>();
             Set<String> reported = new TreeSet<>();
             for (LostWrite write : found) {
                 reported.add(String.join(" ", write.args()));
+                judged.add(String.join(" ", write.args()) + write.isPermitted());
             }
             Set<String> missed = new TreeSet<>(expected);
             missed.removeAll(reported);
@@ -96,10 +95,18 @@ class LostWritesAgreementTest {
                     });
                 }
             }
+            report.lost().stream()
+                    .filter(loss -> !judged.contains(textOf(loss) + loss.excused()))
+                    .map(this::textOf)
+                    .forEach(wrong::add);
             losses.addAndGet(expected.size());
             if (!missed.isEmpty() || !wrong.isEmpty() || !found.isComplete()) {
                 throw new InvariantViolation(name(), "missed " + missed + ", wrong " + wrong + "\n" + found);
             }
+        }
+
+        private String textOf(LossReport.Loss loss) {
+            return loss.write().key() + " " + loss.write().argument();
         }
 
         private boolean isFinalRead(Operation operation) {

@@ -30,19 +30,23 @@ public final class OwnershipInvariants {
 
         private final Set<Long> bumpedEpochs = new LinkedHashSet<>();
 
-        private final MigratedSlots migrated;
+        /** The slots that have been migrating. Their target takes an epoch without an election. */
+        private final SlotSet migrated = new SlotSet();
 
         private record Snapshot(long generation, long epoch) {}
 
         public OneOwner(Scene scene) {
             this.scene = scene;
-            this.migrated = MigratedSlots.of(scene);
         }
 
         @Override
         public void onChange() {
             List<LiveNode> all = LiveNode.of(scene);
-            migrated.update(all);
+            for (LiveNode liveNode : all) {
+                if (liveNode.node().hasOpenSlots()) {
+                    migrated.addAll(liveNode.inspector().openSlots());
+                }
+            }
             Map<RedisNode, Snapshot> before = snapshots;
             snapshots = new LinkedHashMap<>();
             for (LiveNode liveNode : all) {
@@ -78,7 +82,7 @@ public final class OwnershipInvariants {
 
         private int firstShared(SlotSet a, SlotSet b) {
             for (int slot = a.next(0); slot >= 0; slot = a.next(slot + 1)) {
-                if (b.get(slot) && !migrated.contains(slot)) {
+                if (b.get(slot) && !migrated.get(slot)) {
                     return slot;
                 }
             }

@@ -1,23 +1,36 @@
 package io.clusterjar.internal.findings;
 
-import io.clusterjar.RedisDeployment;
+import io.clusterjar.check.LossContract;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.recording.KeyChange;
 import io.clusterjar.engine.recording.RecordReader;
 import io.clusterjar.engine.recording.RecordedRequest;
 import io.clusterjar.engine.recording.RequestRecording;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.findings.LossJudge.Discarded;
+import io.clusterjar.internal.findings.LossRules.Judgement;
 import io.clusterjar.internal.findings.LossSearch.Verdict;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.launch.NodeDefinition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the {@link Findings} from a recording. Created and used within one safepoint. */
 final class Analysis {
+    /** The limits of a {@link LossContract}. */
+    private static final Duration MAX_TIME = Duration.ofDays(100);
+
+    private static final int MAX_VALIDITY_FACTOR = 1000;
+
     private final Launcher launcher;
     private final RequestRecording recording;
     private final List<RecordedRequest> requests;
@@ -29,9 +42,9 @@ final class Analysis {
     private final Set<RecordedRequest> undecided = Collections.newSetFromMap(new IdentityHashMap<>());
     private @Nullable ActiveFaults faults;
 
-    private Analysis(RedisDeployment deployment, RequestRecording recording, boolean all) {
+    private Analysis(Deployment deployment, RequestRecording recording, boolean all) {
         this.recording = recording;
-        launcher = Internals.launcher(deployment);
+        launcher = deployment.launcher();
         startNs = recording.nowNs() - launcher.recorder().sinceStartNs();
         RecordReader records = recording.read(all);
         requests = records.requests();
@@ -39,8 +52,8 @@ final class Analysis {
     }
 
     /** Finds the lost writes and the errors and, if {@code all} is set, everything else. */
-    static Findings run(RedisDeployment deployment, RequestRecording recording, boolean all) {
-        return Internals.launcher(deployment).query(() -> new Analysis(deployment, recording, all).findings(all));
+    static Findings run(Deployment deployment, RequestRecording recording, boolean all) {
+        return deployment.launcher().query(() -> new Analysis(deployment, recording, all).findings(all));
     }
 
     private Findings findings(boolean all) {
@@ -78,18 +91,42 @@ final class Analysis {
             }
         }
         IdentityHashMap<RecordedRequest, Set<Long>> significant = obsolete.significant();
-        List<Loss> losses = new ArrayList<>();
+        List<Discarded> lost = new ArrayList<>();
         for (RecordedRequest write : requests) {
             Verdict verdict = discarded.get(write);
-            Set<Long> lostKeys = significant.get(write);
-            if (verdict != null && write.isAcknowledgedWrite() && lostKeys != null) {
-                losses.add(lossOf(write, lostKeys, verdict));
+            if (verdict != null && write.isAcknowledgedWrite() && significant.containsKey(write)) {
+                lost.add(new Discarded(write, verdict, List.of()));
             }
         }
-        return List.copyOf(losses);
+        if (lost.isEmpty()) {
+            return List.of();
+        }
+        List<Judgement> judgements = new LossJudge(recording, search, configuredContract(), startNs).judge(lost);
+        return IntStream.range(0, lost.size())
+                .mapToObj(i ->
+                        lossOf(lost.get(i), significant.getOrDefault(lost.get(i).write(), Set.of()), judgements.get(i)))
+                .toList();
     }
 
-    private Loss lossOf(RecordedRequest write, Set<Long> lostKeys, Verdict verdict) {
+    /** Returns the contract of the node with the longest {@code cluster-node-timeout}. */
+    private LossContract configuredContract() {
+        ServerConfig config = launcher.nodes().stream()
+                .filter(node -> node.kind() == NodeDefinition.Kind.REDIS)
+                .map(ManagedNode::config)
+                .max(Comparator.comparingLong(each -> each.number(ConfigKey.CLUSTER_NODE_TIMEOUT)))
+                .orElseThrow();
+        long factor = config.number(ConfigKey.CLUSTER_REPLICA_VALIDITY_FACTOR);
+        return new LossContract(
+                Duration.ofMillis(Math.min(config.number(ConfigKey.CLUSTER_NODE_TIMEOUT), MAX_TIME.toMillis())),
+                factor > MAX_VALIDITY_FACTOR ? 0 : (int) factor,
+                Duration.ofSeconds(Math.min(config.number(ConfigKey.REPL_PING_REPLICA_PERIOD), MAX_TIME.toSeconds())),
+                Duration.ZERO,
+                LossContract.of(Duration.ZERO).slack());
+    }
+
+    private Loss lossOf(Discarded lost, Set<Long> lostKeys, Judgement judgement) {
+        RecordedRequest write = lost.write();
+        Verdict verdict = lost.verdict();
         ClientRequest request = ClientRequest.of(write, startNs);
         RecordedRequest.Key first = write.key();
         String key = first == null || lostKeys.contains(first.hash())
@@ -106,7 +143,9 @@ final class Analysis {
                 faults().at(request.atNs(), request.node()),
                 Math.max(0, Math.max(verdict.atNs(), write.atNs()) - startNs),
                 verdict.cause(),
-                verdict.reason());
+                verdict.reason(),
+                judgement.permitted(),
+                judgement.reason());
     }
 
     private Duplicate duplicateOf(List<RecordedRequest> attempts) {

@@ -1,9 +1,7 @@
 package io.clusterjar.internal.findings;
 
-import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.recording.RequestRecording;
-import io.clusterjar.internal.EngineLimits;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,9 +28,9 @@ public record Findings(
                     + " or is on one.";
 
     /** Analyses a deployment, which may be closed. Returns empty if its requests are not recorded. */
-    public static Optional<Findings> of(RedisDeployment deployment) {
+    public static Optional<Findings> of(Deployment deployment) {
         RequestRecording recording =
-                Internals.launcher(deployment).requests().recordingSwitch().recording();
+                deployment.launcher().requests().recordingSwitch().recording();
         return recording == null ? Optional.empty() : Optional.of(Analysis.run(deployment, recording, true));
     }
 
@@ -41,18 +39,18 @@ public record Findings(
      *
      * @throws IllegalStateException if requests are not recorded
      */
-    public static Findings ofWrites(RedisDeployment deployment) {
+    public static Findings ofWrites(Deployment deployment) {
         return Analysis.run(deployment, requireRecording(deployment, "lostWrites()"), false);
     }
 
     /** Returns the recording, or throws an exception that names the operation and explains how to turn it on. */
-    public static RequestRecording requireRecording(RedisDeployment deployment, String operation) {
-        EngineLimits.requireEmbedded(deployment, operation);
+    public static RequestRecording requireRecording(Deployment deployment, String operation) {
+        deployment.requireEmbedded(operation);
         RequestRecording recording =
-                Internals.launcher(deployment).requests().recordingSwitch().recording();
+                deployment.launcher().requests().recordingSwitch().recording();
         if (recording == null) {
             throw new IllegalStateException(operation + " needs recorded requests, but "
-                    + Internals.launcher(deployment).name()
+                    + deployment.launcher().name()
                     + " does not record them. Call recordRequests(true) on its builder. Under JUnit and Spring,"
                     + " recording is on unless clusterjar.record-requests=false or recordRequests(false) is set");
         }

@@ -1,9 +1,5 @@
 package io.clusterjar.internal.findings;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.SentinelNode;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.recording.Lineage;
 import io.clusterjar.engine.recording.NodeHistory;
@@ -11,7 +7,8 @@ import io.clusterjar.engine.recording.Position;
 import io.clusterjar.engine.recording.RequestRecording;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
@@ -76,9 +73,9 @@ final class Holders {
 
     private final boolean outsideMaster;
 
-    Holders(RedisDeployment deployment, RequestRecording recording) {
+    Holders(Deployment deployment, RequestRecording recording) {
         lineage = recording.lineage();
-        Launcher launcher = Internals.launcher(deployment);
+        Launcher launcher = deployment.launcher();
         outsideMaster = OutsideNodes.findMaster(launcher).isPresent();
         for (ManagedNode node : launcher.nodes()) {
             if (node.kind() == NodeDefinition.Kind.REDIS) {
@@ -105,10 +102,13 @@ final class Holders {
             holder.deposed = !holder.slots.isEmpty();
             holder.slots.forEach(slot -> holder.deposed &= isOutranked(holder, slot));
         }
-        if (deployment instanceof EmbeddedSentinel sentinels && !launcher.isClosed()) {
-            sentinels.masterNames().forEach(name -> addElected(sentinels, name));
+        if (!launcher.isClosed()) {
+            deployment
+                    .topology()
+                    .masterNames()
+                    .forEach(name -> addElected(deployment.topology().sentinels(), name));
         }
-        ControlPlane control = Internals.controlPlane(deployment);
+        ControlPlane control = deployment.controlPlane();
         Holder managedMaster = control != null && control.managesFailover()
                 ? find(control.master().name())
                 : null;
@@ -118,12 +118,13 @@ final class Holders {
         }
     }
 
-    private void addElected(EmbeddedSentinel deployment, String name) {
-        deployment.sentinels().stream()
+    private void addElected(List<Server> sentinels, String name) {
+        sentinels.stream()
+                .map(Server::sentinel)
                 .filter(sentinel -> sentinel.masterNamed(name).isPresent())
-                .max(Comparator.comparingLong((SentinelNode sentinel) -> sentinel.configEpochOf(name)))
+                .max(Comparator.comparingLong(sentinel -> sentinel.configEpochOf(name)))
                 .flatMap(sentinel -> sentinel.masterNamed(name))
-                .map(ClusterNode::name)
+                .map(Server::name)
                 .map(this::find)
                 .ifPresent(elected::add);
     }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param fault the fault that was active at the acknowledgement, or empty
  * @param discardedNs relative to the start of the timeline
  * @param reason a clause that can follow "when"
+ * @param explanation why Redis' guarantees do or do not permit the loss
  */
 public record Loss(
         ClientRequest request,
@@ -22,7 +23,9 @@ public record Loss(
         String fault,
         long discardedNs,
         LostWrite.Cause cause,
-        String reason) {
+        String reason,
+        boolean permitted,
+        String explanation) {
     /** Returns the line that introduces a list of losses. */
     public static String heading(int count) {
         return switch (count) {
@@ -51,6 +54,7 @@ public record Loss(
         String summary = request.command() + (shown.isEmpty() ? "" : " " + shown + others) + "  ";
         return summary + "from " + request.client() + ", acknowledged by " + request.node() + " at "
                 + FindingText.time(request.atNs()) + (fault.isEmpty() ? "" : " during \"" + fault + "\"") + ";\n"
-                + " ".repeat(summary.length()) + "discarded at " + FindingText.time(discardedNs) + " when " + reason;
+                + " ".repeat(summary.length()) + "discarded at " + FindingText.time(discardedNs) + " when " + reason
+                + (permitted ? " (permitted: " : " (NOT permitted: ") + explanation + ")";
     }
 }

@@ -72,13 +72,18 @@ final class LossSearch {
         return key == null ? 0 : key.hash();
     }
 
+    WriteTrail trailOf(RecordedRequest write) {
+        return new WriteTrail(
+                lineage, Objects.requireNonNull(write.position()), keyHashOf(write), movesOf(write.key()));
+    }
+
     /** Returns what discarded a write, or null if it survives. */
     @Nullable
     Verdict check(RecordedRequest write) {
         RecordedRequest.Key key = write.key();
         int slot = key == null ? -1 : key.slot();
         Position position = Objects.requireNonNull(write.position());
-        WriteTrail trail = new WriteTrail(lineage, position, keyHashOf(write), movesOf(key));
+        WriteTrail trail = trailOf(write);
         if (trail.isSettled()) {
             return null;
         }

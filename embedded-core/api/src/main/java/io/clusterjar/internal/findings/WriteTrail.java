@@ -18,6 +18,7 @@ final class WriteTrail {
     private final List<Step> steps = new ArrayList<>();
     private boolean settled;
     private @Nullable Move droppedBy;
+    private @Nullable Move lastImport;
 
     /** Creates the trail from the steps that concern the write's key, oldest first. */
     WriteTrail(Lineage lineage, Position write, long keyHash, List<Move> moves) {
@@ -40,6 +41,7 @@ final class WriteTrail {
         boolean passedOn = had && steps.stream().anyMatch(step -> step.hasWrite && isExportOf(step.move, move));
         if (has) {
             droppedBy = null;
+            lastImport = move;
         } else if (had && !passedOn && move.kind() == Move.Kind.KEY_MIGRATED) {
             settled = true; // the target is outside the deployment
         } else if (had && !passedOn) {
@@ -81,6 +83,12 @@ final class WriteTrail {
     @Nullable
     Move droppedBy() {
         return droppedBy;
+    }
+
+    /** Returns the last step that brought the write to another node, or null. */
+    @Nullable
+    Move lastImport() {
+        return lastImport;
     }
 
     /** Returns the time of the last step, or {@link Long#MIN_VALUE}. */

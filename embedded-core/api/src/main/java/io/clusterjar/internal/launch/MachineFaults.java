@@ -49,7 +49,9 @@ public final class MachineFaults {
                                 0,
                                 0);
             }
+            long forwardNs = difference.minus(node.clock().skew()).toNanos();
             node.clock().skew(difference);
+            launcher.requests().recordingSwitch().onClockChanged(node, forwardNs);
         });
     }
 
@@ -61,6 +63,7 @@ public final class MachineFaults {
                         .record(EventKind.CLOCK_DRIFTS, launcher.lifecycle().lane(node), null, Double.toString(rate));
             }
             node.clock().rate(rate);
+            launcher.requests().recordingSwitch().onClockChanged(node, 0);
         });
     }
 }

@@ -4,6 +4,7 @@ import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.CommandRename;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.node.CommandServer;
@@ -92,6 +93,13 @@ public final class ManagedNode {
     /** Returns the profile of the current incarnation, or of the next one if the node is down. */
     public ServerProfile profile() {
         return definition().config().profile();
+    }
+
+    /** Returns the configuration of an embedded node that is up, or else the one that it starts with. */
+    public ServerConfig config() {
+        return !isDown() && redisInstance instanceof RedisNode embedded
+                ? embedded.inspector().config()
+                : definition().config();
     }
 
     /** Returns the latest requests that failed with {@code ERR}, by the version that rejected them. */

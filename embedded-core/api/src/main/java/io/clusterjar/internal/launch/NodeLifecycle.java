@@ -69,6 +69,7 @@ public final class NodeLifecycle {
 
     void recordEvent(ManagedNode managedNode, EventKind event, String text) {
         recorder.record(event, lane(managedNode), null, text);
+        launcher.requests().recordingSwitch().onEvent(managedNode, event);
         listener.onEvent(managedNode.name(), event.label());
         listener.onChange(managedNode.name());
     }

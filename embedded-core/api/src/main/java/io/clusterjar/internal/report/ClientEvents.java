@@ -1,7 +1,6 @@
 package io.clusterjar.internal.report;
 
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.findings.ClientRequest;
 import io.clusterjar.internal.findings.Findings;
 import io.clusterjar.internal.findings.Loss;
@@ -15,9 +14,9 @@ public final class ClientEvents {
     private ClientEvents() {}
 
     /** Returns a snapshot of the timeline, with the requests and lost writes if requests are recorded. */
-    public static Recording recordingOf(RedisDeployment deployment) {
+    public static Recording recordingOf(Deployment deployment) {
         Optional<Findings> findings = Findings.of(deployment); // first, so that the recording ends after them
-        Recording recording = Internals.launcher(deployment).recorder().recording();
+        Recording recording = deployment.launcher().recorder().recording();
         return findings.map(found -> merge(recording, found)).orElse(recording);
     }
 

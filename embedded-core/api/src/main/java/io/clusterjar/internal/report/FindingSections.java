@@ -1,6 +1,6 @@
 package io.clusterjar.internal.report;
 
-import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.findings.Duplicate;
 import io.clusterjar.internal.findings.ErrorGroup;
 import io.clusterjar.internal.findings.Findings;
@@ -21,7 +21,7 @@ public final class FindingSections {
      *
      * @param message the message of the failure; lost writes of the keys that it names are shown first
      */
-    public static List<Section> of(RedisDeployment deployment, String message) {
+    public static List<Section> of(Deployment deployment, String message) {
         return Findings.of(deployment).map(found -> sections(found, message)).orElse(List.of());
     }
 

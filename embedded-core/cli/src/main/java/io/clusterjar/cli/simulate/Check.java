@@ -36,9 +36,6 @@ enum Check {
     }
 
     private Invariant excusedLosses(WorkloadKind workload, DeploymentSpec spec) {
-        if (spec.sentinels() > 0) {
-            throw new IllegalArgumentException("--check " + this + " does not support --sentinel");
-        }
         if (workload == WorkloadKind.COUNTER) {
             throw new IllegalArgumentException(
                     "--check " + this + " needs unique values, which --workload counter does not write");

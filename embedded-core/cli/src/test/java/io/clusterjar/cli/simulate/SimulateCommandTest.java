@@ -202,7 +202,6 @@ class SimulateCommandTest {
                 "--invariants no-such | one-vote-per-epoch",
                 "--check history | needs reads",
                 "--check no-lost-writes --workload none | nothing to check",
-                "--sentinel --check lost-writes-are-excused | does not support --sentinel",
                 "--workload set --clients 101 | between 1 and 100",
                 "--clients 2 | does not apply",
                 "--standalone --masters 2 | remove --masters",

@@ -39,7 +39,13 @@ record LostWriteList(
             long acknowledgedAtMs,
 
             @JsonPropertyDescription("The time at which it was discarded.")
-            long discardedAtMs) {
+            long discardedAtMs,
+
+            @JsonPropertyDescription("True if Redis' guarantees permit the loss.")
+            boolean permitted,
+
+            @JsonPropertyDescription("Why they do or do not permit it, as a clause.")
+            String explanation) {
         static LostWriteInfo of(LostWrite write) {
             return new LostWriteInfo(
                     write.request(),
@@ -49,7 +55,9 @@ record LostWriteList(
                     write.cause(),
                     write.reason(),
                     write.acknowledgedAt().toMillis(),
-                    write.discardedAt().toMillis());
+                    write.discardedAt().toMillis(),
+                    write.isPermitted(),
+                    write.explanation());
         }
     }
 

@@ -17,6 +17,7 @@ import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.pubsub.PubSub;
+import io.clusterjar.engine.recording.Handover;
 import io.clusterjar.engine.replication.ReplicaCommands;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.slot.SlotSet;
@@ -105,6 +106,11 @@ final class ClusterHost implements ClusterPorts {
     @Override
     public void stopReplicating() {
         replication.becomeMaster();
+    }
+
+    @Override
+    public void onPromoting(Handover.Kind kind, KnownNode master) {
+        dataset.history().onPromoting(kind, master.id());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.clusterjar.engine.cluster;
 import io.clusterjar.engine.cluster.gossip.BusLink;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.recording.Handover;
 import java.util.function.LongConsumer;
 
 /** The interface through which the cluster state machine reads and changes the rest of the node. */
@@ -23,6 +24,9 @@ public interface ClusterPorts extends ClusterState.SlotListener {
     void replicate(String ip, int port);
 
     void stopReplicating();
+
+    /** Called before this replica replaces its master. */
+    default void onPromoting(Handover.Kind kind, KnownNode master) {}
 
     /** Sets this replica's offset to 0 until its next full resync. */
     default void discardReplicationOffset() {}

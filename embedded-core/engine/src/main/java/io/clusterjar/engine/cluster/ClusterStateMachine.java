@@ -20,6 +20,7 @@ import io.clusterjar.engine.cluster.gossip.NodesFile;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.profile.ClusterFeature;
+import io.clusterjar.engine.recording.Handover;
 import io.clusterjar.engine.slot.Slots;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -227,7 +228,7 @@ public final class ClusterStateMachine {
     public void takeOver(long nowMs) {
         manual.onTakeover();
         state.bumpEpochWithoutConsensus();
-        promote(state.myself().configEpoch(), nowMs);
+        promote(Handover.Kind.FORCED, state.myself().configEpoch(), nowMs);
     }
 
     /** Turns this replica into an empty master of a new shard, for {@code CLUSTER REPLICATE NO ONE}. */
@@ -276,7 +277,11 @@ public final class ClusterStateMachine {
         state.blacklist().clear();
     }
 
-    private void promote(long epoch, long nowMs) {
+    private void promote(Handover.Kind kind, long epoch, long nowMs) {
+        KnownNode master = state.myself().master();
+        if (master != null) {
+            ports.onPromoting(kind, master);
+        }
         ports.stopReplicating();
         membership.promote(epoch, nowMs);
         manual.reset();
@@ -429,7 +434,8 @@ public final class ClusterStateMachine {
         public void promote(long epoch, long nowMs) {
             KnownNode master = state.myself().master();
             boolean keep = settings.has(InjectedBug.KEEPS_THE_OLD_EPOCH);
-            ClusterStateMachine.this.promote(keep && master != null ? master.configEpoch() : epoch, nowMs);
+            Handover.Kind kind = manual.isReady() ? Handover.Kind.MANUAL_ELECTION : Handover.Kind.ELECTION;
+            ClusterStateMachine.this.promote(kind, keep && master != null ? master.configEpoch() : epoch, nowMs);
         }
 
         @Override

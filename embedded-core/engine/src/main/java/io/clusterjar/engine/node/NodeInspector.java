@@ -4,7 +4,6 @@ import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
 import io.clusterjar.engine.cluster.migration.AtomicMigrations;
-import io.clusterjar.engine.cluster.migration.CompletedImport;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.CommandTable;
@@ -164,12 +163,6 @@ public final class NodeInspector {
     public boolean isMigratingAtomically() {
         AtomicMigrations migrations = cluster == null ? null : cluster.atomicMigrations();
         return migrations != null && migrations.isMigrating();
-    }
-
-    /** Returns the latest atomic imports that this node has completed, oldest first. */
-    public List<CompletedImport> completedImports() {
-        AtomicMigrations migrations = cluster == null ? null : cluster.atomicMigrations();
-        return migrations == null ? List.of() : migrations.completedImports();
     }
 
     /** Returns true if the slot is migrating to the node with ID {@code target}. */

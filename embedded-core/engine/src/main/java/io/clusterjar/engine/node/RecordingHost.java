@@ -95,12 +95,19 @@ final class RecordingHost implements NodeHistory.Source {
         recordSlotChanges();
     }
 
-    /** Records the slots that this node has given up since the last check. */
+    /** Records the role of this node, and the slots that it has given up since the last check. */
     void recordSlotChanges() {
         if (cluster == null) {
             return;
         }
         ClusterState state = cluster.state();
+        KnownNode myself = state.myself();
+        KnownNode master = myself.master();
+        if (myself.isMaster()) {
+            recorder.clusterRole().onMaster(myself.id(), myself.configEpoch(), state.bumpedEpoch());
+        } else if (master != null) {
+            recorder.clusterRole().onReplica(myself.id(), master.id());
+        }
         if (state.generation() != generation) {
             generation = state.generation();
             if (!state.myself().slots().equals(ownSlots)) {
@@ -123,7 +130,11 @@ final class RecordingHost implements NodeHistory.Source {
         }
         ClusterState state = cluster.state();
         SlotSet open = state.openSlots();
-        for (int slot = open.isEmpty() ? -1 : open.next(0); slot >= 0; slot = open.next(slot + 1)) {
+        if (open.isEmpty()) {
+            return;
+        }
+        recorder.clusterRole().onMigrating(open);
+        for (int slot = open.next(0); slot >= 0; slot = open.next(slot + 1)) {
             KnownNode target = state.migratingTo(slot);
             if (target != null) {
                 targets.put(slot, target);

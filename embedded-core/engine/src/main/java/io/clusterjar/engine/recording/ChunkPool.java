@@ -1,5 +1,6 @@
 package io.clusterjar.engine.recording;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ final class ChunkPool {
     /** Absorbs the records of nodes that find every chunk open on another node. Never read. */
     private @Nullable Chunk overflow;
 
+    private WeakReference<WriteArchive> archive = new WeakReference<>(null);
     private long evictedRequests;
     private long evictedMoveNs = Long.MIN_VALUE;
 
@@ -40,7 +42,8 @@ final class ChunkPool {
         if (filled != null && open.remove(filled)) {
             full.add(filled);
         }
-        Chunk next = full.size() + open.size() < maxChunks ? new Chunk() : full.poll();
+        boolean evicts = full.size() + open.size() >= maxChunks;
+        Chunk next = evicts ? full.poll() : new Chunk();
         if (next == null) {
             evictedRequests++;
             evictedMoveNs = Long.MAX_VALUE;
@@ -49,12 +52,24 @@ final class ChunkPool {
         }
         evictedRequests += next.requests;
         evictedMoveNs = Math.max(evictedMoveNs, next.lastMoveNs);
+        WriteArchive kept = evicts ? archive.get() : null;
+        next = kept == null ? next : kept.exchange(next);
         next.node = node;
         next.usedBytes = 0;
         next.requests = 0;
         next.lastMoveNs = Long.MIN_VALUE;
         open.add(next);
         return next;
+    }
+
+    /** Returns the archive that receives the evicted chunks from now on. */
+    synchronized WriteArchive archive() {
+        WriteArchive kept = archive.get();
+        if (kept == null) {
+            kept = new WriteArchive();
+            archive = new WeakReference<>(kept);
+        }
+        return kept;
     }
 
     /** Returns all chunks, those of each node in order. They may be read only at a safepoint. */
@@ -77,6 +92,10 @@ final class ChunkPool {
     synchronized void clear() {
         full.clear();
         open.clear();
+        WriteArchive kept = archive.get();
+        if (kept != null) {
+            kept.chunks.clear();
+        }
         evictedRequests = 0;
         evictedMoveNs = Long.MIN_VALUE;
     }

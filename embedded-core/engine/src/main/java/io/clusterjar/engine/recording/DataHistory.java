@@ -26,6 +26,9 @@ public interface DataHistory {
     /** Called after the node has generated a replication ID. */
     default void onNewId() {}
 
+    /** Called before this cluster replica replaces the master with that node ID. */
+    default void onPromoting(Handover.Kind kind, String masterId) {}
+
     /** Called after a partial resync was accepted. */
     default void onContinued() {}
 

@@ -1,7 +1,9 @@
 package io.clusterjar.engine.recording;
 
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 public final class Lineage {
     static final int MAX_TERMS = 1024;
     static final int MAX_DISCARDS = 512;
+    static final int MAX_HANDOVERS = 512;
+
+    /** The factor by which {@link #extendLimits} raises the limits. */
+    private static final int EXTENSION = 128;
 
     /**
      * One term.
@@ -40,22 +46,39 @@ public final class Lineage {
     public record Discard(
             Event event, long atNs, String node, String source, List<Position> before, List<Position> after) {}
 
-    private final @Nullable Term[] terms = new Term[MAX_TERMS];
+    /** By number. Never iterated. */
+    private final Map<Integer, Term> terms = new HashMap<>();
+
     private final ArrayDeque<Discard> discards = new ArrayDeque<>();
+    private final ArrayDeque<Handover> handovers = new ArrayDeque<>();
     private int lastNumber;
+    private volatile int limitFactor = 1;
+
+    /** Keeps enough history for the writes of a {@link WriteArchive}. */
+    void extendLimits() {
+        limitFactor = EXTENSION;
+    }
+
+    /** Appends an element, and evicts the oldest one at the limit. The caller guards the queue. */
+    <T> void addBounded(ArrayDeque<T> queue, T element, int limit) {
+        if (queue.size() >= limit * limitFactor) {
+            queue.remove();
+        }
+        queue.add(element);
+    }
 
     synchronized int begin(String id, String node, Position parent, long startOffset, long nowNs) {
         Term inherited = term(parent.term());
         int number = ++lastNumber;
         int root = inherited == null ? number : inherited.root;
-        terms[number % MAX_TERMS] = new Term(number, root, id, node, parent, startOffset, nowNs);
+        terms.put(number, new Term(number, root, id, node, parent, startOffset, nowNs));
+        terms.remove(number - MAX_TERMS * limitFactor);
         return number;
     }
 
     /** Returns a term, or null if it does not exist or has been evicted. */
     public synchronized @Nullable Term term(int number) {
-        Term found = number > 0 ? terms[number % MAX_TERMS] : null;
-        return found != null && found.number == number ? found : null;
+        return terms.get(number);
     }
 
     /** Returns the latest term with a replication ID, or null. */
@@ -122,14 +145,38 @@ public final class Lineage {
 
     /** Returns true if all terms that began after the given one are still known. */
     public synchronized boolean covers(int number) {
-        return number == Position.LOCAL_TERM || lastNumber - number <= MAX_TERMS;
+        return number == Position.LOCAL_TERM || lastNumber - number <= terms.size();
     }
 
     synchronized void add(Discard discard) {
-        if (discards.size() == MAX_DISCARDS) {
-            discards.remove();
+        addBounded(discards, discard, MAX_DISCARDS);
+    }
+
+    synchronized int lastTerm() {
+        return lastNumber;
+    }
+
+    synchronized void add(Handover handover) {
+        addBounded(handovers, handover, MAX_HANDOVERS);
+    }
+
+    /** Returns the latest handovers, oldest first. */
+    public synchronized List<Handover> handovers() {
+        return List.copyOf(handovers);
+    }
+
+    /** Returns the node that has replaced a master since that master's own promotion, or null. */
+    synchronized @Nullable String successorOf(String master) {
+        String successor = null;
+        for (Handover handover : handovers) {
+            if (handover.kind() != Handover.Kind.RESTART && handover.master().equals(master)) {
+                successor = handover.successor();
+            } else if (handover.kind() != Handover.Kind.RESTART
+                    && handover.successor().equals(master)) {
+                successor = null;
+            }
         }
-        discards.add(discard);
+        return successor;
     }
 
     /** Returns the latest discards, oldest first. */
@@ -137,7 +184,8 @@ public final class Lineage {
         return List.copyOf(discards);
     }
 
-    synchronized void clearDiscards() {
+    synchronized void clearEvents() {
         discards.clear();
+        handovers.clear();
     }
 }

@@ -194,6 +194,11 @@ public final class NodeHistory implements DataHistory {
         }
     }
 
+    /** Joins a node that is down. */
+    public void joinOffline() {
+        offline = List.of(Position.EMPTY);
+    }
+
     /**
      * Called when the node has loaded its files.
      *
@@ -220,13 +225,16 @@ public final class NodeHistory implements DataHistory {
             aofSynced = aofBase;
         }
         fsyncedOffset = -1;
+        boolean restarted = offline != null && !offline.isEmpty();
         source = running;
         offline = null;
         deviations = loaded.deviations();
+        fixed = loaded;
+        if (restarted) {
+            recorder.addHandover(Handover.Kind.RESTART, node, running);
+        }
         if (master) {
             beginTerm(running, loaded, id == null ? running.offset() : offset);
-        } else {
-            fixed = loaded;
         }
     }
 
@@ -268,7 +276,19 @@ public final class NodeHistory implements DataHistory {
     public void onNewId() {
         Source running = source;
         if (running != null && !running.isReplica()) {
+            Term followed = authoritative || recorder.clusterRole().isInCluster() ? null : lineage.term(term);
+            if (followed != null) {
+                recorder.addHandover(Handover.Kind.FORCED, followed.node(), running);
+            }
             beginTerm(running, position(), running.offset());
+        }
+    }
+
+    @Override
+    public void onPromoting(Handover.Kind kind, String masterId) {
+        ClusterRole master = recording.findClusterNode(masterId);
+        if (source != null && master != null) {
+            recorder.addHandover(kind, master.node(), source);
         }
     }
 
@@ -414,11 +434,13 @@ public final class NodeHistory implements DataHistory {
 
     @Override
     public void onSlotsExported(SlotSet slots) {
+        recorder.clusterRole().onMigrating(slots);
         recording.addExport(slots, position());
     }
 
     @Override
     public void onSlotsImported(SlotSet slots) {
+        recorder.clusterRole().onMigrating(slots);
         Position from = recording.exportOf(slots);
         for (SlotSpan span : slots.ranges()) {
             recorder.addMove(Move.Kind.SLOTS_IMPORTED, span.first(), span.last(), 0, from);

@@ -33,6 +33,8 @@ public final class NodeRecorder {
     private final RequestRecording recording;
     private final String node;
     private final NodeHistory history;
+    private final ClusterRole clusterRole;
+    private final Pauses pauses;
     private final RecordLog writes;
     private final RecordLog others;
     private final DelayedReplies delayedReplies = new DelayedReplies();
@@ -48,6 +50,8 @@ public final class NodeRecorder {
         this.recording = recording;
         this.node = node;
         history = new NodeHistory(recording, this, node);
+        clusterRole = new ClusterRole(recording, node);
+        pauses = new Pauses(recording);
         writes = new RecordLog(writePool, node);
         others = new RecordLog(otherPool, node);
     }
@@ -58,6 +62,14 @@ public final class NodeRecorder {
 
     public NodeHistory history() {
         return history;
+    }
+
+    public ClusterRole clusterRole() {
+        return clusterRole;
+    }
+
+    public Pauses pauses() {
+        return pauses;
     }
 
     // ---- connections
@@ -248,6 +260,21 @@ public final class NodeRecorder {
     /** Returns true if a replica outside the deployment may have writes that this node has given up. */
     public boolean feedsOutsideReplica() {
         return feedsOutsideReplica;
+    }
+
+    /** Records that this node, with the data of its {@link #history}, takes the place of {@code master}. */
+    void addHandover(Handover.Kind kind, String master, NodeHistory.Source state) {
+        recording
+                .lineage()
+                .add(new Handover(
+                        kind,
+                        recording.nowNs(),
+                        master,
+                        node,
+                        state.replicationId(),
+                        state.offset(),
+                        history.position(),
+                        recording.lineage().lastTerm()));
     }
 
     // ---- migration

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the records that {@link RecordLog} describes. Used at a safepoint. */
@@ -27,6 +28,7 @@ public final class RecordReader {
     private static final List<Move.Kind> KINDS = List.of(Move.Kind.values());
 
     private final RequestRecording recording;
+    private final Predicate<RecordedRequest> selected;
     private final KeyFinder keyFinder = new KeyFinder();
     private final List<RecordedRequest> requests = new ArrayList<>();
     private final List<Move> moves = new ArrayList<>();
@@ -41,7 +43,8 @@ public final class RecordReader {
         static final Context DEFAULT = new Context(0, 0, -1, 0);
     }
 
-    RecordReader(RequestRecording recording, List<ChunkPool.Chunk> chunks) {
+    RecordReader(RequestRecording recording, List<ChunkPool.Chunk> chunks, Predicate<RecordedRequest> selected) {
+        this.selected = selected;
         this.recording = recording;
         for (ChunkPool.Chunk chunk : chunks) {
             for (int at = 0; at < chunk.usedBytes; at += (char) CHAR.get(chunk.bytes, at)) {
@@ -96,10 +99,12 @@ public final class RecordReader {
         if ((flags & RecordLog.UNIT) != 0) {
             List<RecordedRequest> writes = nested.remove(request.connection() + node);
             if (writes != null) {
-                writes.forEach(write -> requests.add(write.completedBy(request, position)));
+                writes.stream().filter(selected).forEach(write -> requests.add(write.completedBy(request, position)));
             }
         }
-        requests.add(request);
+        if (selected.test(request)) {
+            requests.add(request);
+        }
     }
 
     private static long nanos(byte[] bytes, int at) {

@@ -77,6 +77,16 @@ public final class RequestRecording {
         return nodes.get(name);
     }
 
+    /** Returns the cluster node with a node ID, or null if it is outside the deployment. */
+    synchronized @Nullable ClusterRole findClusterNode(String id) {
+        for (NodeRecorder node : nodes.values()) {
+            if (node.clusterRole().hasId(id)) {
+                return node.clusterRole();
+            }
+        }
+        return null;
+    }
+
     public long nowNs() {
         return nowNs.getAsLong();
     }
@@ -194,7 +204,21 @@ public final class RequestRecording {
         if (all) {
             chunks.addAll(others.chunks());
         }
-        return new RecordReader(this, chunks);
+        return new RecordReader(this, chunks, request -> true);
+    }
+
+    /** Starts to keep the writes that the ring evicts, for as long as the caller refers to the result. */
+    public WriteArchive archiveWrites() {
+        lineage.extendLimits();
+        return writes.archive();
+    }
+
+    /** Decodes the migration steps and the selected writes, both of an archive and of the ring. */
+    public synchronized RecordReader read(WriteArchive archive, Predicate<RecordedRequest> selected) {
+        nodes.values().forEach(NodeRecorder::publish);
+        List<ChunkPool.Chunk> chunks = new ArrayList<>(archive.chunks);
+        chunks.addAll(writes.chunks());
+        return new RecordReader(this, chunks, selected);
     }
 
     /** Returns the outcomes of the writes of each client that has sent one, in the order of the first requests. */
@@ -236,7 +260,7 @@ public final class RequestRecording {
         writes.clear();
         others.clear();
         errors.clear();
-        lineage.clearDiscards();
+        lineage.clearEvents();
         clients.subList(1, clients.size()).clear();
         clientIndexes.clear();
         closedConnections.clear();

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class AtomicMigrations {
     private static final long TICK_MS = 100;
 
-    /** The number of completed imports that are kept for invariants, regardless of the task log's length. */
-    private static final int MAX_COMPLETED_IMPORTS = 256;
-
     final MigrationPorts ports;
     private final ChangeTracker tracker;
 
@@ -34,7 +31,6 @@ public final class AtomicMigrations {
     /** The tasks that are active or have partial data. Replaced on change, so that it can be iterated safely. */
     private List<MigrationTask> unfinished = List.of();
 
-    private final List<CompletedImport> completedImports = new ArrayList<>();
     private final Map<SlotSet, Phase> holds = new LinkedHashMap<>();
     private Timers.@Nullable Timer timer;
 
@@ -91,18 +87,6 @@ public final class AtomicMigrations {
             }
         }
         return null;
-    }
-
-    /** Returns the latest completed imports, oldest first. */
-    public List<CompletedImport> completedImports() {
-        return List.copyOf(completedImports);
-    }
-
-    void onImported(CompletedImport completed) {
-        if (completedImports.size() == MAX_COMPLETED_IMPORTS) {
-            completedImports.remove(0);
-        }
-        completedImports.add(completed);
     }
 
     String newId() {

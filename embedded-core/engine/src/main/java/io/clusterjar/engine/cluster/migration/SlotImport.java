@@ -174,12 +174,6 @@ final class SlotImport extends MigrationTask {
         partialData = false;
         ports.dataset().history().onSlotsImported(slots.set());
         ports.sendToReplicas(Args.of(SyncSlots.ENDED.message(id, epoch)));
-        owner.onImported(new CompletedImport(
-                id,
-                sourceId,
-                slots.set(),
-                ports.replication().replicationId(),
-                ports.replication().offset()));
         enter(Phase.SUCCEEDED);
         state.defer(ClusterTodo.BROADCAST);
         ports.host().applyChanges();

@@ -1,0 +1,153 @@
+package io.clusterjar.internal.findings;
+
+import io.clusterjar.LostWrite.Cause;
+import io.clusterjar.check.LossContract;
+import io.clusterjar.check.Succession;
+import io.clusterjar.engine.recording.Handover;
+import io.clusterjar.engine.recording.Lineage;
+import io.clusterjar.engine.recording.Move;
+import io.clusterjar.engine.recording.Position;
+import io.clusterjar.engine.recording.RecordedRequest;
+import io.clusterjar.engine.recording.RequestRecording;
+import io.clusterjar.internal.findings.LossRules.Judgement;
+import io.clusterjar.internal.findings.LossSearch.Verdict;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** Applies the {@link LossRules} to the replication history of a deployment. Used at a safepoint. */
+final class LossJudge {
+    /**
+     * A write that the deployment has discarded.
+     *
+     * @param confirmedBy the replicas that the client knows to have received it
+     */
+    record Discarded(RecordedRequest write, Verdict verdict, List<String> confirmedBy) {}
+
+    private final RequestRecording recording;
+    private final LossSearch search;
+    private final LossContract contract;
+    private final long startNs;
+    private final Map<Succession, Handover> handovers = new LinkedHashMap<>();
+
+    /** Creates a judge whose successions count their times from the base time {@code startNs}. */
+    LossJudge(RequestRecording recording, LossSearch search, LossContract contract, long startNs) {
+        this.recording = recording;
+        this.search = search;
+        this.contract = contract;
+        this.startNs = startNs;
+        recording.lineage().handovers().forEach(handover -> handovers.put(successionOf(handover), handover));
+    }
+
+    private Succession successionOf(Handover handover) {
+        boolean restart = handover.kind() == Handover.Kind.RESTART;
+        Succession succession = new Succession(
+                handover.atNs() - startNs,
+                handover.master(),
+                handover.successor(),
+                restart ? 0 : handover.offset(),
+                restart ? "" : handover.replicationId(),
+                Duration.ZERO,
+                !restart && handover.kind() != Handover.Kind.ELECTION);
+        // A replaced master's failure detection starts before the succession; a restarted master's starts at it.
+        long beforeNs = restart ? 0 : LossRules.detectionNs(contract);
+        return succession.withPause(Duration.ofNanos(recording
+                .node(handover.master())
+                .pauses()
+                .delayNs(handover.atNs() - beforeNs, beforeNs + LossRules.windowNs(contract, succession))));
+    }
+
+    private Handover handoverOf(Succession succession) {
+        return Objects.requireNonNull(handovers.get(succession));
+    }
+
+    /** Returns a judgement for each write. */
+    List<Judgement> judge(List<Discarded> writes) {
+        LossRules rules = new LossRules(
+                contract,
+                List.copyOf(handovers.keySet()),
+                succession -> handoverOf(succession).kind() == Handover.Kind.FORCED);
+        List<Judgement> judgements =
+                rules.judge(writes.stream().map(this::lastArrival).toList());
+        return IntStream.range(0, writes.size())
+                .mapToObj(i -> considerCause(writes.get(i), judgements.get(i)))
+                .toList();
+    }
+
+    /** Returns the write as its last shard received it: from the client, or in a slot migration. */
+    private LossRules.Write lastArrival(Discarded discarded) {
+        RecordedRequest write = discarded.write;
+        WriteTrail trail = search.trailOf(write);
+        Move imported = trail.lastImport();
+        String master = imported == null ? write.node() : imported.node();
+        long atNs = (imported == null ? write.atNs() : imported.atNs()) - startNs;
+        Position position = imported == null ? Objects.requireNonNull(write.position()) : imported.position();
+        Lineage.Term term = recording.lineage().term(position.term());
+        return new LossRules.Write(
+                master,
+                term == null ? Long.MIN_VALUE : promotedNs(term),
+                atNs,
+                atNs,
+                term == null ? "" : term.id(),
+                imported == null ? discarded.confirmedBy : List.of(),
+                (succession, id) -> isKept(handoverOf(succession), position, trail));
+    }
+
+    /** A restart before the write's term is irrelevant. In virtual time, both can have the same timestamp. */
+    private static boolean isKept(Handover handover, Position arrival, WriteTrail trail) {
+        return handover.kind() == Handover.Kind.RESTART && handover.lastTerm() < arrival.term()
+                || trail.isIn(handover.data());
+    }
+
+    /** Returns the time of the last promotion of a term's master, up to the start of the term. */
+    private long promotedNs(Lineage.Term term) {
+        long promotedNs = Long.MIN_VALUE;
+        for (Handover handover : handovers.values()) {
+            boolean promotion = handover.kind() != Handover.Kind.RESTART && handover.kind() != Handover.Kind.EPOCH_BUMP;
+            if (promotion && handover.successor().equals(term.node()) && handover.atNs() <= term.startNs()) {
+                promotedNs = handover.atNs() - startNs;
+            }
+        }
+        return promotedNs;
+    }
+
+    /** Adds the losses that Redis permits although no succession accounts for them. */
+    private Judgement considerCause(Discarded discarded, Judgement judgement) {
+        RecordedRequest write = discarded.write;
+        Cause cause = discarded.verdict.cause();
+        if (Objects.requireNonNull(write.position()).isLocal()) {
+            return permit("writes on a replica are not replicated");
+        }
+        if (cause == Cause.MIGRATION && !judgement.permitted()) {
+            return judgeMigration(write);
+        }
+        if (judgement.succession() != null) {
+            return judgement;
+        }
+        if (cause == Cause.CRASH || cause == Cause.RESTART) {
+            return permit("it had not been persisted");
+        }
+        return recording.node(write.node()).clusterRole().isInCluster()
+                ? judgement
+                : permit("outside a cluster, nothing limits the loss when a master is replaced");
+    }
+
+    /** A migration does not survive the replacement of its source or target, which can leave keys on either. */
+    private Judgement judgeMigration(RecordedRequest write) {
+        int slot = Objects.requireNonNull(write.key()).slot();
+        for (Handover handover : handovers.values()) {
+            if (recording.node(handover.master()).clusterRole().hasMigrated(slot)
+                    && write.atNs() <= handover.atNs() + LossRules.detectionNs(contract)) {
+                return permit("its slot was migrated, and " + handover.master() + " was replaced or restarted");
+            }
+        }
+        return new Judgement(null, false, "no failover or restart interrupted the migration of slot " + slot);
+    }
+
+    private static Judgement permit(String reason) {
+        return new Judgement(null, true, reason);
+    }
+}

@@ -1,0 +1,257 @@
+package io.clusterjar.check;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.Cut;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.Fault;
+import io.clusterjar.LostWrite;
+import io.clusterjar.Plane;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.access.Handles;
+import io.clusterjar.api.support.TestHooks;
+import io.clusterjar.engine.config.InjectedBug;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Loses writes in running deployments, and checks that a ledger and {@code lostWrites()} judge them alike. */
+@SuppressWarnings("try")
+class PermittedLossesTest {
+    private static final Duration NODE_TIMEOUT = ofSeconds(2);
+    private static final LossContract CONTRACT = LossContract.of(NODE_TIMEOUT);
+    private static final String SLOT = Integer.toString(EmbeddedCluster.slotOf("k"));
+
+    private static EmbeddedClusterBuilder cluster(int replicas) {
+        return EmbeddedCluster.builder()
+                .masters(3)
+                .replicas(replicas)
+                .nodeTimeout(NODE_TIMEOUT)
+                .recordRequests(true);
+    }
+
+    private static void add(WriteLedger ledger, ClusterNode node, String member) {
+        ledger.add("k", member, () -> node.execute("SADD", "k", member));
+    }
+
+    /** Returns each loss as its member, whether it is permitted, and the reason. */
+    private static List<String> losses(WriteLedger ledger) {
+        return ledger.report().lost().stream()
+                .map(loss -> loss.write().argument() + " " + loss.excused() + ": " + loss.reason())
+                .toList();
+    }
+
+    private static void assertLosses(RedisDeployment deployment, WriteLedger ledger, String... expected) {
+        deployment.await().converged();
+        assertThat(losses(ledger)).containsExactly(expected);
+        assertThat(deployment.lostWrites())
+                .filteredOn(write -> write.command().equals("SADD"))
+                .extracting(write -> write.args().get(1) + " " + write.isPermitted() + ": " + write.explanation())
+                .containsExactly(expected);
+    }
+
+    private static ClusterNode otherMaster(EmbeddedCluster cluster, ClusterNode master) {
+        return cluster.masters().stream()
+                .filter(node -> node != master)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void shouldPermitALateWriteOnlyForAPauseAroundThePromotion() {
+        try (EmbeddedCluster cluster = TestHooks.injectBug(cluster(1), InjectedBug.SERVES_IN_A_MINORITY)
+                .startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            ClusterNode master = cluster.masterOf("k");
+            master.pause();
+            master.crash();
+            master.restart();
+            cluster.clock().advance(ofMinutes(10));
+            cluster.await().converged();
+
+            ClusterNode replica = cluster.replicasOf(master).get(0);
+            Fault cut = cluster.network().isolate(master);
+            master.pause();
+            cluster.clock().advance(ofMinutes(1));
+            master.resume();
+            add(ledger, master, "a");
+            cluster.clock().advance(ofMinutes(1));
+            add(ledger, master, "b");
+            master.pause();
+            cluster.clock().advance(ofMinutes(1));
+            master.resume();
+            cut.close();
+
+            assertLosses(
+                    cluster,
+                    ledger,
+                    "a true: " + replica.name() + " took over before it had received the write",
+                    "b false: it was on " + master.name() + ", which was not replaced within the loss window");
+            assertThat(cluster.lostWrites().get(1).toString()).contains("(NOT permitted: it was on");
+        }
+    }
+
+    @Test
+    void shouldPermitALateWriteWhenAReplicaTookOverInAMinority() {
+        try (EmbeddedCluster cluster = cluster(1).startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            ClusterNode master = cluster.masterOf("k");
+            ClusterNode replica = cluster.replicasOf(master).get(0);
+            try (Fault cut = cluster.network().isolate(replica)) {
+                replica.execute("CLUSTER", "FAILOVER", "TAKEOVER");
+                cluster.clock().advance(ofMinutes(1));
+                add(ledger, master, "a");
+            }
+
+            assertLosses(cluster, ledger, "a true: " + replica.name() + " took over before it had received the write");
+        }
+    }
+
+    @Test
+    void shouldPermitTheWritesToAMasterThatSentinelsHaveReplaced() {
+        try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
+                .replicas(1)
+                .downAfter(NODE_TIMEOUT)
+                .recordRequests(true)
+                .startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(redis, CONTRACT);
+            ClusterNode master = redis.masters().get(0);
+            ClusterNode replica = redis.replicas().get(0);
+            add(ledger, master, "kept");
+            redis.await().replicated();
+            try (Fault cut = redis.network().isolate(master)) {
+                redis.clock().advance(ofMinutes(2));
+                add(ledger, master, "a");
+            }
+
+            assertLosses(redis, ledger, "a true: " + replica.name() + " took over before it had received the write");
+        }
+    }
+
+    @Test
+    void shouldNotExcuseAMissingWriteWhenTheRestartedNodeHadPersistedIt() {
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().config("appendonly", "yes").startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(redis, CONTRACT);
+            ClusterNode node = redis.node(0);
+            add(ledger, node, "a");
+            node.crash();
+            node.restart();
+            redis.await().converged();
+            node.execute("DEL", "k");
+
+            assertThat(losses(ledger))
+                    .containsExactly("a false: node-1 executed it, and no failover, restart or migration discarded it");
+            assertThat(redis.recordsRequests()).isFalse();
+        }
+    }
+
+    @Test
+    void shouldExplainALossWhenTheRecordingHasOverflowed() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().recordRequests(true).startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(redis, CONTRACT);
+            ClusterNode node = redis.node(0);
+            add(ledger, node, "a");
+            for (int i = 0; i < 12_000; i++) {
+                node.execute("SET", "other", "x".repeat(200));
+            }
+            node.crash();
+            node.restart();
+
+            assertThat(redis.lostWrites()).extracting(LostWrite::command).containsOnly("SET");
+            assertThat(losses(ledger)).containsExactly("a true: node-1 had not persisted it before its restart");
+        }
+    }
+
+    @Test
+    void shouldNotPermitALossWhenAnOperatorReassignsASlotWithKeys() {
+        try (EmbeddedCluster cluster = cluster(0).startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            ClusterNode source = cluster.masterOf("k");
+            ClusterNode target = otherMaster(cluster, source);
+            add(ledger, source, "a");
+            target.execute("CLUSTER", "SETSLOT", SLOT, "IMPORTING", source.id());
+            target.execute("CLUSTER", "SETSLOT", SLOT, "NODE", target.id());
+
+            assertLosses(cluster, ledger, "a false: no failover or restart interrupted the migration of slot " + SLOT);
+        }
+    }
+
+    @Test
+    void shouldExcuseOnlyTheRestartOfTheNewOwnerAfterAnAtomicMigration() {
+        try (EmbeddedCluster cluster =
+                cluster(0).version(ServerVersion.REDIS_8_8).startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            ClusterNode source = cluster.masterOf("k");
+            add(ledger, source, "a");
+            ClusterNode target = migrateAtomically(cluster, otherMaster(cluster, source));
+            restart(cluster, source);
+            target.execute("DEL", "k");
+            assertThat(ledger.report().inexcusable()).hasSize(1);
+
+            restart(cluster, target);
+
+            assertLosses(cluster, ledger, "a true: " + target.name() + " had not persisted it before its restart");
+        }
+    }
+
+    @Test
+    void shouldPermitALossWhenThePromotedReplicaLackedAnAtomicMigration() {
+        try (EmbeddedCluster cluster =
+                cluster(1).version(ServerVersion.REDIS_8_8).startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            ClusterNode source = cluster.masterOf("k");
+            ClusterNode target = otherMaster(cluster, source);
+            ClusterNode replica = cluster.replicasOf(target).get(0);
+            add(ledger, source, "a");
+            cluster.clock().advance(ofMinutes(10)); // the age counts from the migration
+            try (Fault cut = cluster.network().partition(target, replica, Cut.BLACKHOLE.on(Plane.REPLICATION))) {
+                migrateAtomically(cluster, target);
+                target.crash();
+                cluster.await().masterOf("k").is(replica);
+            }
+            target.restart();
+
+            assertLosses(cluster, ledger, "a true: " + replica.name() + " took over before it had received the write");
+        }
+    }
+
+    private static ClusterNode migrateAtomically(EmbeddedCluster cluster, ClusterNode target) {
+        target.execute("CLUSTER", "MIGRATION", "IMPORT", SLOT, SLOT);
+        cluster.await().masterOf("k").is(target);
+        cluster.clock().advance(ofSeconds(2));
+        return target;
+    }
+
+    private static void restart(EmbeddedCluster cluster, ClusterNode node) {
+        node.crash();
+        node.restart();
+        cluster.await().converged();
+    }
+
+    /** Tests can share a deployment and each create a ledger, so the deployment must not retain what a ledger keeps. */
+    @Test
+    void shouldReleaseTheArchiveWhenNoLedgerRefersToIt() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
+            WriteLedger.of(redis, CONTRACT);
+            WeakReference<Object> archive = new WeakReference<>(Handles.deployment(redis)
+                    .launcher()
+                    .requests()
+                    .recordingSwitch()
+                    .start()
+                    .archiveWrites());
+            for (int i = 0; i < 100 && archive.get() != null; i++) {
+                System.gc();
+            }
+            assertThat(archive.get()).isNull();
+        }
+    }
+}
