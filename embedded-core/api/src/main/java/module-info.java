@@ -25,9 +25,8 @@ module io.clusterjar.core {
             io.clusterjar.control;
     exports io.clusterjar.internal.client to
             io.clusterjar.control;
-    exports io.clusterjar.internal to
-            io.clusterjar.junit5,
-            io.clusterjar.spring;
+    exports io.clusterjar.internal.settings to
+            io.clusterjar.junit5;
     exports io.clusterjar.internal.report to
             io.clusterjar.junit5;
     exports io.clusterjar.frameworks to

@@ -60,7 +60,7 @@ public final class Backstage {
      */
     public static long faultsBegun(RedisDeployment deployment) {
         Objects.requireNonNull(deployment, "deployment");
-        return deployment.launcher().recorder().faultCount();
+        return deployment.internal().networkFaultCount();
     }
 
     /** Returns true if a running cluster node knows the node with the given ID. */
@@ -122,7 +122,7 @@ public final class Backstage {
         Objects.requireNonNull(file, "file");
         Objects.requireNonNull(folder, "folder");
         Objects.requireNonNull(timeline, "timeline");
-        return TimelineReports.write(timeline, folder, file);
+        return TimelineReports.filesOf(timeline.writeTo(TimelineReports.baseOf(folder, file)));
     }
 
     /** Returns the running master of a slot, or empty if there is none. */

@@ -106,7 +106,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
      */
     public boolean canReach(ServerNode node) {
         ServerNode.requireIn(deployment, "node", node);
-        return deployment.query(() -> node.server().isReachableFrom(endpoint()));
+        return deployment.query(() -> node.server().isReachableFrom(name()));
     }
 
     private Address viewAddress(ServerNode node) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public class ClusterjarException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
+    /** Set by {@code InlineState.replaceMessage}. */
     private volatile @Nullable String replacedMessage;
 
     /** Creates an exception with a message. */
@@ -38,9 +39,5 @@ public class ClusterjarException extends IllegalStateException {
     public @Nullable String getMessage() {
         String replaced = replacedMessage;
         return replaced == null ? super.getMessage() : replaced;
-    }
-
-    void replaceMessage(String message) {
-        replacedMessage = message;
     }
 }

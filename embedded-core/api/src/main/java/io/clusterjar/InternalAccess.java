@@ -5,10 +5,6 @@ import io.clusterjar.internal.timeline.Recording;
 
 /** Gives {@link Internals} access to package-private members. */
 final class InternalAccess implements Internals.Access {
-    @Override
-    public void replaceMessage(ClusterjarException failure, String message) {
-        failure.replaceMessage(message);
-    }
 
     @Override
     public Recording recording(Timeline timeline) {

@@ -39,10 +39,10 @@ public final class Timeline {
      * The system property and JUnit configuration parameter that sets the directory for the timelines of failed tests.
      * The default is {@link #reportDirectory()}; {@value #NOWHERE} disables the files.
      */
-    public static final String DIRECTORY_PROPERTY = "clusterjar.timeline.directory";
+    public static final String DIRECTORY_PROPERTY = TimelineReports.DIRECTORY_PROPERTY;
 
     /** The value of {@link #DIRECTORY_PROPERTY} that disables timeline files. */
-    public static final String NOWHERE = "none";
+    public static final String NOWHERE = TimelineReports.NOWHERE;
 
     private final TimelineRecorder recorder;
     private final RedisDeployment deployment;
@@ -294,7 +294,7 @@ public final class Timeline {
      * fallback is {@code target/clusterjar} in the working directory.
      */
     public static Path reportDirectory() {
-        return BuildDirectory.ofClassPath().orElse(Path.of("target")).resolve("clusterjar");
+        return TimelineReports.defaultDirectory();
     }
 
     /** Returns the report directory of the build that compiled {@code test}, or else {@link #reportDirectory()}. */

@@ -4,7 +4,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.NodeState;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -134,7 +134,7 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
     private boolean containsKey(String key) {
         isRunning();
         try {
-            return Long.valueOf(1).equals(Internals.administer(actual, "EXISTS", key));
+            return Long.valueOf(1).equals(Handles.server(actual).administer("EXISTS", key));
         } catch (RedisErrorException e) {
             if (!NOT_SERVED.contains(e.code())) {
                 throw e;
@@ -148,7 +148,7 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
         String escaped = key.replaceAll("[\\\\*?\\[\\]]", "\\\\$0");
         String cursor = "0";
         do {
-            if (!(Internals.administer(actual, "SCAN", cursor, "MATCH", escaped, "COUNT", "10000")
+            if (!(Handles.server(actual).administer("SCAN", cursor, "MATCH", escaped, "COUNT", "10000")
                     instanceof List<?> page)) {
                 throw new IllegalStateException(actual + " returned a SCAN reply that is not an array");
             }

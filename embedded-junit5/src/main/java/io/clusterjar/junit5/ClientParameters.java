@@ -4,8 +4,8 @@ import io.clusterjar.ClientView;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.StableEndpoint;
+import io.clusterjar.access.Handles;
 import io.clusterjar.frameworks.MasterSuccessor;
-import io.clusterjar.internal.Internals;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -126,7 +126,7 @@ final class ClientParameters {
         RedisDeployment deployment = request.deployment();
         ClientView view = request.view().orElse(null);
         return () -> deployment.nodes().stream()
-                .filter(node -> !Internals.isReachable(node, view))
+                .filter(node -> !Handles.server(node).isReachableFrom(view == null ? null : view.name()))
                 .map(node -> view == null ? node.port() : view.portOf(node))
                 .collect(Collectors.toSet());
     }

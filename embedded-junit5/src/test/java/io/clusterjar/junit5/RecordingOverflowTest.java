@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.FailureReport;
 import io.clusterjar.LocalClient;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.recording.RequestRecording;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.findings.Findings;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -45,8 +45,11 @@ class RecordingOverflowTest {
                 assertThatThrownBy(() -> client.execute(unknown)).hasMessageContaining("unknown command");
             }
 
-            RequestRecording recording =
-                    Internals.launcher(redis).requests().recordingSwitch().recording();
+            RequestRecording recording = Handles.deployment(redis)
+                    .launcher()
+                    .requests()
+                    .recordingSwitch()
+                    .recording();
             assertThat(recording.evictedWrites()).isPositive().isLessThan(recording.evictedRequests());
             assertThat(retainedBytes(recording)).isBetween(3_300_000L, 4_000_000L);
             assertThat(redis.lostWrites().toString()).endsWith(Findings.INCOMPLETE);

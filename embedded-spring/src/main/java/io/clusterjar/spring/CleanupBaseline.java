@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
@@ -18,7 +18,8 @@ final class CleanupBaseline {
      */
     private record Snapshot(List<String> events, long faults) {
         static Snapshot of(RedisDeployment deployment) {
-            return new Snapshot(deployment.recentEvents(), Internals.networkFaultCount(deployment));
+            return new Snapshot(
+                    deployment.recentEvents(), Handles.deployment(deployment).networkFaultCount());
         }
     }
 

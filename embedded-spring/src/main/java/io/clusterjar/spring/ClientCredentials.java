@@ -3,7 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ record ClientCredentials(@Nullable String user, String password) {
                 .filter(ClusterNode::isRunning)
                 .findFirst()
                 .orElse(null);
-        return node == null || Internals.administer(node, "ACL", "GETUSER", name) != null;
+        return node == null || Handles.server(node).administer("ACL", "GETUSER", name) != null;
     }
 
     @Nullable

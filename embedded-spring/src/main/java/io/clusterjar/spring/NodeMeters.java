@@ -2,7 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -75,7 +75,7 @@ final class NodeMeters implements MeterBinder {
     }
 
     private static double info(ClusterNode node, String section, String field) {
-        return String.valueOf(Internals.administer(node, "INFO", section))
+        return String.valueOf(Handles.server(node).administer("INFO", section))
                 .lines()
                 .filter(line -> line.startsWith(field + ":"))
                 .mapToDouble(line -> Double.parseDouble(line.substring(field.length() + 1)))
@@ -105,7 +105,7 @@ final class NodeMeters implements MeterBinder {
 
     /** Sums a field over lines such as {@code cmdstat_get:calls=1,usec=25,...}. */
     private static double sum(ClusterNode node, String field) {
-        return String.valueOf(Internals.administer(node, "INFO", "commandstats"))
+        return String.valueOf(Handles.server(node).administer("INFO", "commandstats"))
                 .lines()
                 .filter(line -> line.startsWith("cmdstat_"))
                 .flatMap(line -> Stream.of(line.substring(line.indexOf(':') + 1).split(",")))

@@ -1,8 +1,8 @@
 package io.clusterjar.frameworks;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.managed.ControlPlane;
 
@@ -12,13 +12,13 @@ public final class DataCleanup {
 
     /** Returns all wall clocks to the JVM's time, as a reset does. */
     public static void restoreClocks(RedisDeployment deployment) {
-        Launcher launcher = Internals.launcher(deployment);
+        Launcher launcher = Handles.deployment(deployment).launcher();
         InternalCalls.atSafepoint(launcher, launcher::restoreClocks);
     }
 
     /** Writes the initial data, if there is any, to the flushed masters and waits for the replicas. */
     public static void restoreInitialData(RedisDeployment deployment) {
-        Launcher launcher = Internals.launcher(deployment);
+        Launcher launcher = Handles.deployment(deployment).launcher();
         if (InternalCalls.call(() -> launcher.data().restore(launcher))) {
             deployment.await().replicated();
         }
@@ -26,18 +26,18 @@ public final class DataCleanup {
 
     /** Points the stable endpoints, if there are any, to the current master, and disconnects former masters' clients. */
     public static void redirectClients(RedisDeployment deployment) {
-        ControlPlane control = Internals.controlPlane(deployment);
+        ControlPlane control = Handles.deployment(deployment).controlPlane();
         if (control != null) {
-            InternalCalls.atSafepoint(Internals.launcher(deployment), control::onCleanup);
+            InternalCalls.atSafepoint(Handles.deployment(deployment).launcher(), control::onCleanup);
         }
     }
 
     /** Discards the recorded requests, the timeline with its fault history, and the latest fault plan. */
     public static void clearFindings(RedisDeployment deployment) {
-        Launcher launcher = Internals.launcher(deployment);
+        Launcher launcher = Handles.deployment(deployment).launcher();
         InternalCalls.atSafepoint(launcher, () -> {
             launcher.requests().recordingSwitch().clear();
-            Internals.chaos(deployment).clear();
+            Handles.deployment(deployment).chaos().clear();
             launcher.clearTimeline("emptied");
         });
     }

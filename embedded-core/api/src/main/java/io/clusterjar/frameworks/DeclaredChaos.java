@@ -2,8 +2,8 @@ package io.clusterjar.frameworks;
 
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.internal.Internals;
 
 /** The logic that the chaos annotations of JUnit and Spring share. */
 public final class DeclaredChaos {
@@ -21,6 +21,6 @@ public final class DeclaredChaos {
 
     /** Throws the error of a plan whose handle the test has neither awaited nor closed. */
     public static void throwUnreported(RedisDeployment deployment) {
-        Internals.chaos(deployment).throwUnreported();
+        Handles.deployment(deployment).chaos().throwUnreported();
     }
 }

@@ -2,7 +2,9 @@ package io.clusterjar.frameworks;
 
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.settings.SystemSettings;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,9 @@ public final class DefaultRecording {
      */
     public static boolean isEnabled(@Nullable String configured) {
         String value = configured == null || configured.isBlank()
-                ? Internals.setting(PROPERTY).orElse("true").strip()
+                ? Optional.ofNullable(SystemSettings.find(PROPERTY))
+                        .orElse("true")
+                        .strip()
                 : configured.strip();
         if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
             throw new IllegalArgumentException(PROPERTY + "=" + value + " is not one of [true, false]");
@@ -49,7 +53,11 @@ public final class DefaultRecording {
     /** Starts recording, unless the builder has turned it off or the nodes are not embedded. */
     public static void enable(RedisDeployment deployment) {
         if (deployment.engine() == NodeEngine.EMBEDDED) {
-            Internals.launcher(deployment).requests().recordingSwitch().startByDefault();
+            Handles.deployment(deployment)
+                    .launcher()
+                    .requests()
+                    .recordingSwitch()
+                    .startByDefault();
         }
     }
 }

@@ -87,7 +87,7 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
         if (failure instanceof ClusterjarException own
                 && !String.valueOf(InlineState.removeFrom(own).getMessage()).equals(original)) {
             String report = report(own, subjects);
-            Internals.replaceMessage(own, own.getMessage() + "\n" + report);
+            InlineState.replaceMessage(own, own.getMessage() + "\n" + report);
             return report;
         }
         String report = report(failure, subjects);

@@ -1,7 +1,7 @@
 package io.clusterjar.frameworks;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.settings.ClockSettings;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,7 +22,7 @@ public final class FrameworkDefaults {
         ClockSettings configured = ClockSettings.parse(
                 properties.apply(ClockSettings.SKIP_PROPERTY), properties.apply(ClockSettings.KEEP_PROPERTY));
         D deployment = DefaultRecording.start(properties.apply(DefaultRecording.PROPERTY), starter);
-        Internals.launcher(deployment).applyClockDefaults(configured);
+        Handles.deployment(deployment).launcher().applyClockDefaults(configured);
         return deployment;
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.frameworks;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.launch.ImportedSettings;
 
 /** Whether an application's clients can expect the server certificate to name the deployment's host. */
@@ -10,6 +10,6 @@ public final class HostNameCheck {
 
     /** Returns false if a configuration file or {@code tls(certificate, key, ca)} names the server certificate. */
     public static boolean appliesTo(RedisDeployment deployment) {
-        return !ImportedSettings.hasCertificate(Internals.launcher(deployment));
+        return !ImportedSettings.hasCertificate(Handles.deployment(deployment).launcher());
     }
 }

@@ -4,7 +4,7 @@ import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.ServerNode;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class MasterSuccessor {
     /** Returns the port of the current master if {@code port} is that of an unreachable one, else {@code port}. */
     public int resolve(int port) {
         for (ClusterNode node : members) {
-            if (portOf(node) == port && !Internals.isReachable(node, view)) {
+            if (portOf(node) == port && !isReachable(node)) {
                 return deployment.queryAtomically(() -> node.isMaster() && isMasterUp() ? masterPort() : port);
             }
         }
@@ -47,7 +47,7 @@ public final class MasterSuccessor {
 
     /** Returns true if the newest configuration of the sentinels names a master that the client can reach. */
     public boolean isMasterUp() {
-        return deployment.queryAtomically(() -> hasSentinel() && Internals.isReachable(namedMaster(), view));
+        return deployment.queryAtomically(() -> hasSentinel() && isReachable(namedMaster()));
     }
 
     private int masterPort() {
@@ -68,5 +68,9 @@ public final class MasterSuccessor {
         ClusterNode master = deployment.masterNamed(masterName);
         members.add(master);
         return master;
+    }
+
+    private boolean isReachable(ClusterNode node) {
+        return Handles.server(node).isReachableFrom(view == null ? null : view.name());
     }
 }

@@ -1,8 +1,6 @@
 package io.clusterjar.internal;
 
-import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
@@ -18,9 +16,7 @@ import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.managed.ControlPlane;
-import io.clusterjar.internal.settings.SystemSettings;
 import io.clusterjar.internal.timeline.Recording;
-import io.clusterjar.runtime.ViewPorts;
 import java.lang.reflect.Constructor;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +29,6 @@ public final class Internals {
     private static final Access ACCESS = loadAccess();
 
     public interface Access {
-        void replaceMessage(ClusterjarException failure, String message);
 
         Recording recording(Timeline timeline);
     }
@@ -77,10 +72,6 @@ public final class Internals {
         return Handles.server(node).managedNode();
     }
 
-    public static void replaceMessage(ClusterjarException failure, String message) {
-        ACCESS.replaceMessage(failure, message);
-    }
-
     /** Returns a snapshot of the timeline, with the recorded client requests. */
     public static Recording recording(Timeline timeline) {
         return ACCESS.recording(timeline);
@@ -102,16 +93,6 @@ public final class Internals {
         return Handles.server(node).administer(args);
     }
 
-    /**
-     * Returns true if the node is running and no lasting network cut separates it from a client.
-     *
-     * @param view the view of the client, or null for a client that uses the node's own address
-     */
-    public static boolean isReachable(ServerNode node, @Nullable ClientView view) {
-        return Handles.server(node)
-                .isReachableFrom(view == null ? ViewPorts.DEFAULT_ENDPOINT : ViewPorts.endpoint(view.name()));
-    }
-
     /** Returns the node's state for messages, distinguishing a sleep from a pause. */
     public static String stateText(ServerNode node) {
         return Handles.server(node).stateText();
@@ -120,16 +101,6 @@ public final class Internals {
     /** Returns true if the node is down and no active crash fault stopped it. */
     public static boolean isDownWithoutFault(ServerNode node) {
         return Handles.server(node).isDownWithoutFault();
-    }
-
-    /** Returns true if the request fault crashed the node and the node has not been restarted since. */
-    public static boolean hasKilled(RequestFault fault, ClusterNode node) {
-        return fault instanceof DefaultRequestFault injected && injected.rule().hasKilled(managedNode(node));
-    }
-
-    /** Returns the number of network faults injected since the start. A reset does not clear it. */
-    public static long networkFaultCount(RedisDeployment deployment) {
-        return launcher(deployment).recorder().faultCount();
     }
 
     /** Returns true if a running cluster node knows the node with the given ID. */
@@ -142,13 +113,12 @@ public final class Internals {
         return Handles.deployment(deployment).findMasterOfSlot(slot).map(node -> Handles.node(deployment, node));
     }
 
-    /** Returns the value of a system property, or else of its environment variable. */
-    public static Optional<String> setting(String property) {
-        return Optional.ofNullable(SystemSettings.find(property));
-    }
-
     /** Returns the handle of a deployment, for calls into code that still takes one. */
     public static RedisDeployment handle(Deployment deployment) {
         return (RedisDeployment) deployment.handle();
+    }
+
+    public static boolean hasKilled(RequestFault fault, ClusterNode node) {
+        return fault instanceof DefaultRequestFault injected && injected.rule().hasKilled(managedNode(node));
     }
 }

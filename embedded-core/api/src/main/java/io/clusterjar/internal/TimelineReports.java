@@ -1,6 +1,6 @@
 package io.clusterjar.internal;
 
-import io.clusterjar.Timeline;
+import io.clusterjar.internal.settings.BuildDirectory;
 import io.clusterjar.internal.timeline.HtmlTimeline;
 import io.clusterjar.internal.timeline.JsonLines;
 import io.clusterjar.internal.timeline.Recording;
@@ -14,31 +14,40 @@ import java.util.Optional;
 
 /** Writes the timelines of failed tests to the report directory. */
 public final class TimelineReports {
+    public static final String DIRECTORY_PROPERTY = "clusterjar.timeline.directory";
+    public static final String NOWHERE = "none";
+
     private static final int MAX_FILE_NAME_CHARS = 120;
 
     private TimelineReports() {}
 
-    /** Returns false if the system property {@value Timeline#DIRECTORY_PROPERTY} disables failure reports. */
+    /** Returns false if the system property {@value #DIRECTORY_PROPERTY} disables failure reports. */
     public static boolean isEnabled() {
         return configuredDirectory().isPresent();
     }
 
     /**
-     * Writes the timeline of a failed test to the directory in the system property
-     * {@value Timeline#DIRECTORY_PROPERTY}, or else to {@link Timeline#reportDirectory}.
+     * Returns the path, without an extension, for the timeline of a failed test.
      *
      * @param folder the subdirectory, usually the name of the test class
-     * @param file the file name without extension; invalid characters are replaced
-     * @return the paths of the HTML and JSON Lines files
-     * @throws java.io.UncheckedIOException if the files cannot be written
+     * @param file the file name; invalid characters are replaced
      */
-    public static List<String> write(Timeline timeline, String folder, String file) {
-        Path base = configuredDirectory()
-                .orElseGet(Timeline::reportDirectory)
+    public static Path baseOf(String folder, String file) {
+        return configuredDirectory()
+                .orElseGet(TimelineReports::defaultDirectory)
                 .resolve(fileName(folder))
                 .resolve(fileName(file));
-        String page = timeline.writeTo(base).toAbsolutePath().toString();
-        return List.of(page, page.replaceFirst("\\.html$", ".jsonl"));
+    }
+
+    /** Returns the absolute paths of a page and of its JSON Lines file. */
+    public static List<String> filesOf(Path page) {
+        String path = page.toAbsolutePath().toString();
+        return List.of(path, path.replaceFirst("\\.html$", ".jsonl"));
+    }
+
+    /** Returns the directory that is used unless {@value #DIRECTORY_PROPERTY} is set. */
+    public static Path defaultDirectory() {
+        return BuildDirectory.ofClassPath().orElse(Path.of("target")).resolve("clusterjar");
     }
 
     /**
@@ -65,11 +74,11 @@ public final class TimelineReports {
 
     /** Returns the directory selected by the system property, or empty if timeline files are disabled. */
     private static Optional<Path> configuredDirectory() {
-        String directory = System.getProperty(Timeline.DIRECTORY_PROPERTY, "").strip();
-        if (directory.equals(Timeline.NOWHERE)) {
+        String directory = System.getProperty(DIRECTORY_PROPERTY, "").strip();
+        if (directory.equals(NOWHERE)) {
             return Optional.empty();
         }
-        return Optional.of(directory.isEmpty() ? Timeline.reportDirectory() : Path.of(directory));
+        return Optional.of(directory.isEmpty() ? defaultDirectory() : Path.of(directory));
     }
 
     /** Converts a name to a portable file name. */

@@ -5,6 +5,7 @@ import io.clusterjar.Timeline;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.internal.TimelineReports;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Writes the timelines of failing seeds, named after the calling class, its method and the seed. */
@@ -55,9 +56,10 @@ final class TimelineFiles {
         }
         try {
             StringBuilder out = new StringBuilder();
-            List<String> files =
-                    TimelineReports.write(timelineOf(settings, failure, out), callSite.type(), fileName(failure));
-            files.forEach(file -> out.append("timeline: ").append(file).append('\n'));
+            Path page = timelineOf(settings, failure, out)
+                    .writeTo(TimelineReports.baseOf(callSite.type(), fileName(failure)));
+            TimelineReports.filesOf(page)
+                    .forEach(file -> out.append("timeline: ").append(file).append('\n'));
             return out.toString();
         } catch (UncheckedIOException e) {
             errors.add(e);

@@ -8,7 +8,7 @@ import io.clusterjar.Cut;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -149,8 +149,8 @@ class InvariantDetectionTest {
                 .map(invariant -> invariant.begin(scene))
                 .toList();
         watches.forEach(Invariant.Watch::onChange);
-        WeakReference<Object> incarnation =
-                new WeakReference<>(Internals.managedNode(cluster.node(0)).redisNode());
+        WeakReference<Object> incarnation = new WeakReference<>(
+                Handles.server(cluster.node(0)).managedNode().redisNode());
 
         cluster.node(0).restart();
         cluster.clock().advance(Duration.ofMinutes(1));

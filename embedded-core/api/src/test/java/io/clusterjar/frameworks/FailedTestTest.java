@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.FailureReport;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.recording.RequestRecording;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.RecordingSwitch;
 import java.lang.reflect.Field;
 import java.util.function.LongSupplier;
@@ -21,7 +21,7 @@ class FailedTestTest {
             Field recording = RecordingSwitch.class.getDeclaredField("recording");
             recording.setAccessible(true);
             recording.set(
-                    Internals.launcher(redis).requests().recordingSwitch(),
+                    Handles.deployment(redis).launcher().requests().recordingSwitch(),
                     new RequestRecording(broken, () -> false, name -> false));
 
             Throwable failure = FailureReport.attach(new AssertionError("own"), getClass(), "fails", redis);

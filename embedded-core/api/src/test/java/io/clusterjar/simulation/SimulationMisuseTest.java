@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.access.Handles;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.check.Scene;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -48,9 +48,10 @@ class SimulationMisuseTest {
 
     @Test
     void shouldFailWhenTheNetworkItselfFails() {
-        SeedResult result = simulation(run -> Internals.launcher(run.cluster()).after(Duration.ofSeconds(1), () -> {
-                    throw new IllegalStateException("as if a segment was lost");
-                }))
+        SeedResult result = simulation(
+                        run -> Handles.deployment(run.cluster()).launcher().after(Duration.ofSeconds(1), () -> {
+                            throw new IllegalStateException("as if a segment was lost");
+                        }))
                 .runSeed(1);
 
         assertThat(result.violatedAt()).isEqualTo(Duration.ofSeconds(1));

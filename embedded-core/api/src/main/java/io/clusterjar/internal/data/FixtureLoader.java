@@ -1,5 +1,6 @@
 package io.clusterjar.internal.data;
 
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
@@ -17,7 +18,6 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.engine.util.LazyLogger;
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.DataLoader;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -102,7 +102,7 @@ final class FixtureLoader implements DataLoader {
     }
 
     private static RuntimeException failure(RuntimeException cause) {
-        return InternalCalls.failure("Cannot load the initial data: " + cause.getMessage(), cause);
+        return new ClusterjarException("Cannot load the initial data: " + cause.getMessage(), cause);
     }
 
     private void warn(String warning) {

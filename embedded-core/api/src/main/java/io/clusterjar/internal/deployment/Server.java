@@ -18,6 +18,7 @@ import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.Versions;
+import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.util.List;
@@ -108,8 +109,13 @@ public final class Server {
         return state() == NodeState.DOWN && deployment.faultRegistry().find(NodeFault.Kind.CRASH, this) == null;
     }
 
-    /** Returns true if the server is running and no lasting cut separates it from a client's network endpoint. */
-    public boolean isReachableFrom(String endpoint) {
+    /**
+     * Returns true if the server is running and no lasting network cut separates it from a client.
+     *
+     * @param view the name of the client's view, or null for a client that uses the server's own address
+     */
+    public boolean isReachableFrom(@Nullable String view) {
+        String endpoint = view == null ? ViewPorts.DEFAULT_ENDPOINT : ViewPorts.endpoint(view);
         VirtualNetwork network = deployment.launcher().runtime().network();
         return isRunning()
                 && !network.isCutUntilHealed(new LinkId(endpoint, name(), StreamPlane.CLIENT))

@@ -2,8 +2,8 @@ package io.clusterjar.internal.report;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.report.ReportLayout.Part;
+import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -81,7 +81,7 @@ public final class InlineState {
             return failure;
         }
         if (failure instanceof ClusterjarException own) {
-            Internals.replaceMessage(own, stripped);
+            replaceMessage(own, stripped);
         } else if (failure.getClass() == AssertionError.class) {
             return withTraceOf(failure, new AssertionError(stripped, failure.getCause()));
         }
@@ -95,5 +95,16 @@ public final class InlineState {
             copy.addSuppressed(suppressed);
         }
         return copy;
+    }
+
+    /** Replaces the message of an exception in place. It sets a private field, because a setter would be API. */
+    public static void replaceMessage(ClusterjarException failure, String message) {
+        try {
+            MethodHandles.privateLookupIn(ClusterjarException.class, MethodHandles.lookup())
+                    .findVarHandle(ClusterjarException.class, "replacedMessage", String.class)
+                    .setVolatile(failure, message);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("Cannot access the message of ClusterjarException", e);
+        }
     }
 }

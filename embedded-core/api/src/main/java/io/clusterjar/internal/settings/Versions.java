@@ -1,8 +1,8 @@
 package io.clusterjar.internal.settings;
 
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.process.ServerIdentity;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,8 @@ public final class Versions {
                 return of(profile);
             }
         }
-        throw InternalCalls.failure(node + " is " + ServerIdentity.describe(actual) + ", which is not a ServerVersion");
+        throw new ClusterjarException(
+                node + " is " + ServerIdentity.describe(actual) + ", which is not a ServerVersion");
     }
 
     /** Returns the version in the system property or environment variable, or null if neither is set. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.Await;
 import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.EmbeddedRedis;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.NodeRuntime;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class AwaitDeadlineTest {
     @Test
     void shouldTimeOutWithinOneMomentWhenANodeNeverBecomesIdle() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            NodeRuntime runtime = Internals.launcher(redis).runtime();
+            NodeRuntime runtime = Handles.deployment(redis).launcher().runtime();
             redis.clock().freeze();
             Instant start = redis.clock().now();
             NodeHost host = runtime.createHost("spinning");

@@ -11,8 +11,8 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.Network;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.access.Handles;
 import io.clusterjar.api.support.TestHooks;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
@@ -71,9 +71,9 @@ class OverriddenSettingsTest {
                 .tls()
                 .sentinelConfig("tls-auth-clients", "yes")
                 .startStepped(1)) {
-            assertThat(Internals.managedNode(redis.sentinel(0)).initialParameter("tls-auth-clients"))
+            assertThat(Handles.server(redis.sentinel(0)).managedNode().initialParameter("tls-auth-clients"))
                     .isEqualTo("yes");
-            assertThat(Internals.managedNode(redis.node(0)).initialParameter("tls-auth-clients"))
+            assertThat(Handles.server(redis.node(0)).managedNode().initialParameter("tls-auth-clients"))
                     .isEqualTo("optional");
         }
     }

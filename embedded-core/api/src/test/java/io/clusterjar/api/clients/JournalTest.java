@@ -14,8 +14,8 @@ import io.clusterjar.JournalEntry;
 import io.clusterjar.LocalClient;
 import io.clusterjar.ReplyKind;
 import io.clusterjar.RequestSource;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.intercept.JournalBuffer;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.testing.Allocated;
 import java.time.Duration;
@@ -293,7 +293,7 @@ class JournalTest {
     @Test
     void shouldStopRecordingAfterResetWhenUnreferenced() {
         JournalBuffer log = new JournalBuffer();
-        Internals.launcher(cluster).requests().startJournal(log, new Object());
+        Handles.deployment(cluster).launcher().requests().startJournal(log, new Object());
         cluster.faults(); // Replaces the last safepoint action, which the nodes still reference.
         Allocated.inUseBytes(); // Forces a garbage collection.
         cluster.reset();
@@ -338,7 +338,8 @@ class JournalTest {
                 client.incr("key " + i % 7);
                 stepped.clock().advance(Duration.ofMillis(100));
             }
-            return VirtualTimeRuntime.of(Internals.launcher(stepped).runtime()).traceHash();
+            return VirtualTimeRuntime.of(Handles.deployment(stepped).launcher().runtime())
+                    .traceHash();
         }
     }
 }

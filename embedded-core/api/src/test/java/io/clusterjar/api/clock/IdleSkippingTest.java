@@ -14,7 +14,7 @@ import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.Fault;
 import io.clusterjar.Network;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.runtime.ClusterTime;
 import java.io.IOException;
 import java.net.Socket;
@@ -36,7 +36,7 @@ class IdleSkippingTest {
 
     /** Advances the clock, and returns the part of the duration in which heartbeats ran. */
     private static Duration play(RedisDeployment deployment, Duration duration) {
-        ClusterTime time = Internals.launcher(deployment).runtime().time();
+        ClusterTime time = Handles.deployment(deployment).launcher().runtime().time();
         long skippedNs = time.skippedNs();
         deployment.clock().advance(duration);
         return duration.minusNanos(time.skippedNs() - skippedNs);

@@ -9,7 +9,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.LocalClient;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -228,7 +228,7 @@ class AdministrationTest {
                 .startStepped(1))) {
             ClusterNode source = cluster.masterOf("a");
             assertThatThrownBy(() -> source.execute("DBSIZE")).hasMessageContaining("unknown command");
-            assertThat(Internals.administer(source, "DBSIZE")).isEqualTo((long) KEYS);
+            assertThat(Handles.server(source).administer("DBSIZE")).isEqualTo((long) KEYS);
             try (Resharding held = cluster.reshard("a").to(cluster.masterOf("b"), ReshardStep.HALF_MOVED);
                     LocalClient client = cluster.client()) {
                 assertThat(held.keysMoved()).isEqualTo(KEYS / 2);

@@ -14,7 +14,7 @@ import io.clusterjar.NodeState;
 import io.clusterjar.RequestFault;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.Timeline;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.nio.file.Path;
@@ -37,7 +37,8 @@ class BackstageTest {
 
     @Test
     void shouldReturnInternalObjects() {
-        assertThat(Backstage.of(cluster, Launcher.class)).isSameAs(Internals.launcher(cluster));
+        assertThat(Backstage.of(cluster, Launcher.class))
+                .isSameAs(Handles.deployment(cluster).launcher());
         assertThat(Backstage.of(node, ManagedNode.class).name()).isEqualTo(node.name());
         assertThat(Backstage.firstParameter(node, "requirepass")).isEqualTo("secret");
     }

@@ -10,7 +10,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -139,12 +139,12 @@ class KeyLoadDelayTest {
         DeploymentSpec spec = builder().replicas(1).directory(directory).spec();
         long emptyStartMs;
         try (RedisDeployment redis = spec.startStepped(1)) {
-            emptyStartMs = Internals.launcher(redis).runtime().time().nowMs();
+            emptyStartMs = Handles.deployment(redis).launcher().runtime().time().nowMs();
             populate(redis.node(0));
             redis.await().replicated();
         }
         try (RedisDeployment redis = spec.startStepped(1)) {
-            assertThat(Internals.launcher(redis).runtime().time().nowMs() - emptyStartMs)
+            assertThat(Handles.deployment(redis).launcher().runtime().time().nowMs() - emptyStartMs)
                     .isBetween(9_000L, 12_000L);
             assertThat(redis.node(0).execute("DBSIZE")).isEqualTo((long) KEYS);
         }

@@ -9,7 +9,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisErrorException;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -122,7 +122,7 @@ class NodeMemoryReleaseTest {
     }
 
     private static WeakReference<Object> incarnationOf(ClusterNode node) {
-        return new WeakReference<>(Internals.managedNode(node).redisNode());
+        return new WeakReference<>(Handles.server(node).managedNode().redisNode());
     }
 
     private static void assertCollected(List<WeakReference<Object>> incarnations) {

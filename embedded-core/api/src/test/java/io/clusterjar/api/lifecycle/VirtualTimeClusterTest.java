@@ -7,8 +7,8 @@ import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.LocalClient;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.node.RedisNode;
-import io.clusterjar.internal.Internals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -123,7 +123,7 @@ class VirtualTimeClusterTest {
 
     private static RedisNode[] runningInstances(EmbeddedCluster cluster) {
         return cluster.nodes().stream()
-                .map(node -> Internals.managedNode(node).redisNode())
+                .map(node -> Handles.server(node).managedNode().redisNode())
                 .toArray(RedisNode[]::new);
     }
 

@@ -20,8 +20,8 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.RequestFault;
 import io.clusterjar.ServerNode;
 import io.clusterjar.Twemproxy;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.protocol.RespWriter;
-import io.clusterjar.internal.Internals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -236,7 +236,7 @@ class ClientSkippingTest {
     }
 
     private static void assertSkipped(RedisDeployment deployment, boolean expected) {
-        assertThat(Internals.launcher(deployment).runtime().time().skippedNs() > 0)
+        assertThat(Handles.deployment(deployment).launcher().runtime().time().skippedNs() > 0)
                 .as("time was skipped")
                 .isEqualTo(expected);
     }

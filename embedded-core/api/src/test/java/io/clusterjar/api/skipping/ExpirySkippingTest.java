@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.runtime.ClusterTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ class ExpirySkippingTest {
             for (int i = 0; i < LASTING_KEYS; i++) {
                 master.execute("SET", "lasting" + i, "value", "PX", Long.toString(KEYS * HOUR_MS));
             }
-            ClusterTime time = Internals.launcher(redis).runtime().time();
+            ClusterTime time = Handles.deployment(redis).launcher().runtime().time();
             long playedNs = time.heartbeatNs();
 
             redis.clock().advance(Duration.ofHours(10).plusMinutes(30));

@@ -12,7 +12,7 @@ import io.clusterjar.ProxyNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.Twemproxy;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,6 +66,6 @@ class ProxySkippingTest {
     }
 
     private static long skippedNs(RedisDeployment deployment) {
-        return Internals.launcher(deployment).runtime().time().skippedNs();
+        return Handles.deployment(deployment).launcher().runtime().time().skippedNs();
     }
 }

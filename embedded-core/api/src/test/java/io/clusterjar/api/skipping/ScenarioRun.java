@@ -12,9 +12,9 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Twemproxy;
+import io.clusterjar.access.Handles;
 import io.clusterjar.api.skipping.Schedule.Round;
 import io.clusterjar.engine.port.time.Skippable;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +94,8 @@ final class ScenarioRun {
         this.deployment = deployment;
         this.schedule = schedule;
         this.random = random;
-        runtime = VirtualTimeRuntime.of(Internals.launcher(deployment).runtime());
+        runtime =
+                VirtualTimeRuntime.of(Handles.deployment(deployment).launcher().runtime());
         runtime.client(CLIENT).timers().allowSkipping(new PassiveClients());
         servers = deployment.servers().stream().toList();
         if (random.nextInt(8) == 0) {

@@ -10,7 +10,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.Plane;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.TimelineEvent;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -125,7 +125,7 @@ class SentinelSkippingTest {
 
     private void advanceMostlySkipping(Duration duration) {
         deployment.clock().advance(duration);
-        assertThat(Internals.launcher(deployment).runtime().time().skippedNs())
+        assertThat(Handles.deployment(deployment).launcher().runtime().time().skippedNs())
                 .isGreaterThan(duration.toNanos() / 10 * 9);
     }
 

@@ -11,8 +11,8 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.net.Ports;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.runtime.tls.KeyRing;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
@@ -394,7 +394,7 @@ class TlsTest {
     @Test
     void shouldLeaveNoFileBehindWhenCloseFails() {
         IllegalStateException failure = new IllegalStateException("as if");
-        Internals.launcher(redis).runtime().onClose(() -> {
+        Handles.deployment(redis).launcher().runtime().onClose(() -> {
             throw failure;
         });
         assertThatThrownBy(redis::close).hasRootCause(failure);

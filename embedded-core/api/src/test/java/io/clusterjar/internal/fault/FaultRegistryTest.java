@@ -7,7 +7,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.ReshardStep;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.fault.FaultRegistry.Entry;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class FaultRegistryTest {
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1);
-    private final FaultRegistry registry = Internals.faults(cluster);
+    private final FaultRegistry registry = Handles.deployment(cluster).faultRegistry();
     private final ClusterNode replica = cluster.replicas().get(0);
 
     @AfterEach

@@ -11,10 +11,10 @@ import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.StartFailedException;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigKind;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.internal.Internals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class ExplicitParametersTest {
     }
 
     private static ServerConfig configOf(ServerNode server) {
-        return Internals.managedNode(server).definition().config();
+        return Handles.server(server).managedNode().definition().config();
     }
 
     private static ServerNode server(RedisDeployment deployment, boolean sentinel) {

@@ -9,9 +9,9 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.Fault;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Ports;
-import io.clusterjar.internal.Internals;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -58,7 +58,7 @@ class OpenBusTest {
             remote.await().clusterOk();
 
             remote.await().until("all know the master here", () -> remote.nodes().stream()
-                    .allMatch(node -> Internals.knows(node, local.node(0).id())));
+                    .allMatch(node -> Handles.server(node).knows(local.node(0).id())));
             remote.node(1).execute("CLUSTER", "REPLICATE", local.node(0).id());
             local.node(0).client().set("k2", "follows"); // slot 449
             remote.await().until("the write has crossed", () -> remote.node(1).keyCount() == 1);
@@ -122,7 +122,8 @@ class OpenBusTest {
             join(nodes.node(0), nodes.node(1), nodes.node(2));
             nodes.node(0).execute("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
             nodes.await().fastForward().clusterOk();
-            nodes.await().until("node-3 knows the master", () -> Internals.knows(nodes.node(2), ids.get(0)));
+            nodes.await().until("node-3 knows the master", () -> Handles.server(nodes.node(2))
+                    .knows(ids.get(0)));
             nodes.node(2).execute("CLUSTER", "REPLICATE", ids.get(0));
             nodes.client().set("k", "v");
             Object shard = nodes.node(0).execute("CLUSTER", "MYSHARDID");

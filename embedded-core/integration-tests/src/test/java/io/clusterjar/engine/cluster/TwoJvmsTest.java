@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.RespClient;
 import java.io.BufferedReader;
@@ -97,7 +97,7 @@ class TwoJvmsTest {
                     .findFirst()
                     .orElseThrow();
             local.await().until("all know each other", () -> local.nodes().stream()
-                    .allMatch(node -> Internals.knows(node, master)
+                    .allMatch(node -> Handles.server(node).knows(master)
                             && node.execute("CLUSTER", "INFO").toString().contains("cluster_known_nodes:6")));
             replica.execute("CLUSTER", "REPLICATE", master);
             call(remotePorts[1], "CLUSTER REPLICATE " + local.node(0).id());
