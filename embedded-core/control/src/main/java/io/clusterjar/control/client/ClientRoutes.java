@@ -23,10 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClientRoutes {
     static final int MAX_NAME_CHARS = 64;
     static final int MAX_KEY_CHARS = 128;
-    static final int MAX_ARGS = 1000;
-
-    /** Fits into a socket's send buffer, so sending never blocks, and into a Java string literal. */
-    static final int MAX_COMMAND_BYTES = 16 << 10;
 
     static final Duration DEFAULT_INTERVAL = Duration.ofMillis(100);
     private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
@@ -109,22 +105,6 @@ public final class ClientRoutes {
             @JsonPropertyDescription("The cluster time between writes, at least 10ms. The default is 100ms.") @Nullable
             Duration interval) {}
 
-    record RunCommand(
-            @JsonPropertyDescription("The command and its arguments. Give either this or line.") @Nullable
-            List<String> args,
-
-            @JsonPropertyDescription("The command as typed in redis-cli, with its quoting.") @Nullable
-            String line) {}
-
-    record CommandReply(
-            @JsonPropertyDescription("The reply as redis-cli prints it.")
-            String text,
-
-            @JsonPropertyDescription("Whether the reply is an error, missing or too large.")
-            boolean error,
-
-            @JsonPropertyDescription("The recorded action.") Action action) {}
-
     private ClientRoutes() {}
 
     /** Returns the route declarations. */
@@ -142,9 +122,7 @@ public final class ClientRoutes {
                 Route.delete("/v1/clients/{name}/writer", "Stops writing continuously")
                         .slow()
                         .json(ClientChanged.class, ClientRoutes::stop),
-                Route.post("/v1/nodes/{node}/commands", "Runs a command at a node")
-                        .slow()
-                        .json(RunCommand.class, CommandReply.class, ClientRoutes::run));
+                CommandRoute.route());
     }
 
     private static ClientList list(Request request) {
@@ -254,39 +232,6 @@ public final class ClientRoutes {
                     "key",
                     "key=" + ApiException.quote(key) + " must be a hash tag of 1 to " + MAX_KEY_CHARS
                             + " characters without }");
-        }
-    }
-
-    private static CommandReply run(Request request, RunCommand body) {
-        Session session = request.session();
-        ServerNode node = session.server("node", request.path("node"));
-        String field = body.line() == null ? "args" : "line";
-        List<String> args = arguments(body);
-        if (args.isEmpty() || args.size() > MAX_ARGS) {
-            throw ApiException.invalid(field, field + " has " + args.size() + " words, but must have 1 to " + MAX_ARGS);
-        }
-        int bytes = args.stream().mapToInt(String::length).sum();
-        if (bytes > MAX_COMMAND_BYTES) {
-            throw ApiException.invalid(
-                    field, field + " has " + bytes + " bytes, but the limit is " + MAX_COMMAND_BYTES);
-        }
-        CommandRunner.Result result = CommandRunner.of(session).run(node, args, field);
-        return new CommandReply(result.text(), result.error(), CommandAction.record(session, node, args, result));
-    }
-
-    private static List<String> arguments(RunCommand body) {
-        if (body.line() == null) {
-            return ApiException.require(body.args(), "args").stream()
-                    .map(RedisCli::bytesOf)
-                    .toList();
-        }
-        if (body.args() != null) {
-            throw ApiException.invalid("line", "Give either args or line, not both");
-        }
-        try {
-            return RedisCli.split(body.line());
-        } catch (IllegalArgumentException e) {
-            throw ApiException.invalid("line", "line is invalid: " + e.getMessage());
         }
     }
 }

@@ -252,8 +252,8 @@ class CommandTest {
                 " ",
                 "GET \"k",
                 "GET 'k'x",
-                "GET " + "k".repeat(ClientRoutes.MAX_COMMAND_BYTES),
-                String.join(" ", Collections.nCopies(ClientRoutes.MAX_ARGS + 1, "k")))) {
+                "GET " + "k".repeat(CommandRoute.MAX_COMMAND_BYTES),
+                String.join(" ", Collections.nCopies(CommandRoute.MAX_ARGS + 1, "k")))) {
             assertThat(send(api, node.name(), line).error(400).get("field").asText())
                     .isEqualTo("line");
         }
