@@ -37,6 +37,10 @@ class ActionReplayTest {
             DELETE /v1/clients/shop/writer
             POST /v1/nodes/node-1/commands {'args':['ECHO','@file \\u0027quoted\\u0027 --json']}
             POST /v1/nodes/node-1/commands {'args':['LRANGE','b','0','-1']}
+            POST /v1/nodes/node-1/commands {'args':['GET','foo'],'followRedirects':true}
+            POST /v1/nodes/node-1/commands {'line':'SET foo \\u0022\\\\xff\\u0022','followRedirects':true}
+            PUT /v1/clients/old {}
+            DELETE /v1/clients/old
             POST /v1/faults {'kind':'partition','a':['node-1','shop'],'b':['node-2','node-3']}
             DELETE /v1/faults/1
             POST /v1/faults {'kind':'partition','a':['node-1'],'b':['node-4'],'mode':'hold','oneWay':true}
@@ -102,6 +106,7 @@ class ActionReplayTest {
                             "crash",
                             "await",
                             "restart",
+                            "stop",
                             "reset",
                             "clock",
                             "advance",

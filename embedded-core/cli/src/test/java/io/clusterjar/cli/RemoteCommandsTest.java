@@ -110,6 +110,32 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void shouldReportAndDeleteAClientWhenItsNameIsMisspelled() {
+        run("client web").succeeds();
+        assertThat(run("write wbe --count 1").succeeds())
+                .startsWith("wbe: 1 acknowledged")
+                .containsPattern("Created the new client wbe; the other clients are .*web");
+        assertThat(run("client wbe --delete").succeeds()).isEqualTo("Deleted client wbe\n");
+        assertThat(run("client wbe --delete").fails(1)).contains("no client", "web");
+        assertThat(run("client web --delete --with node-1").fails(2)).contains("--with");
+    }
+
+    @Test
+    void shouldNameTheNodeThatAnsweredWhenExecFollowsARedirect() {
+        assertThat(run("exec node-1 -c -- SET foo 1").succeeds())
+                .isEqualTo("-> Redirected to node-3 (MOVED 12182 "
+                        + cluster.node("node-3").address() + ")\nOK\n");
+        assertThat(run("exec node-3 -c -- GET foo").succeeds()).isEqualTo("\"1\"\n");
+    }
+
+    @Test
+    void shouldShutANodeDownWhenStopRuns() {
+        assertThat(run("stop node-4").succeeds()).isEqualTo("Stopped node-4\n");
+        assertThat(cluster.node("node-4").isRunning()).isFalse();
+        run("restart node-4").succeeds();
+    }
+
+    @Test
     void shouldExpireAKeyWhenTheClockAdvances() {
         run("clock freeze").succeeds();
         assertThat(run("exec node-1 -- SET b 1 EX 2").succeeds()).isEqualTo("OK\n");

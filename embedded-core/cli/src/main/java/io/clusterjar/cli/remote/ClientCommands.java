@@ -18,35 +18,72 @@ import picocli.CommandLine.Parameters;
 final class ClientCommands {
     private ClientCommands() {}
 
-    @Command(
-            name = "client",
-            description = {
-                "Create a named client with its own addresses.",
-                "An application that connects to these addresses can be named in 'partition', 'isolate' and 'latency'."
-            },
-            footer = {"", "Examples:", "  clusterjar client shop", "  clusterjar client shop --with node-1"})
-    static final class Client extends JsonCommand {
+    /** A command on one client. It reports a new client, because its name may be misspelled. */
+    abstract static class NamedClientCommand extends JsonCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "CLIENT",
                 description = "The name of the client. It is created if it is new.")
-        private String client = "";
+        String client = "";
 
+        String path() {
+            return "/v1/clients/" + ApiClient.encode(client);
+        }
+
+        @Override
+        void print(JsonNode response, PrintStream out) {
+            super.print(response, out);
+            if (response.path("created").asBoolean()) {
+                List<String> others = Json.strings(response.path("otherClients"));
+                out.println(Text.line("Created the new client " + client
+                        + (others.isEmpty() ? "" : "; the other clients are " + String.join(", ", others))));
+            }
+        }
+    }
+
+    @Command(
+            name = "client",
+            description = {
+                "Create, place or delete a named client with its own addresses.",
+                "An application that connects to these addresses can be named in 'partition', 'isolate' and 'latency'."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  clusterjar client shop",
+                "  clusterjar client shop --with node-1",
+                "  clusterjar client shop --delete"
+            })
+    static final class Client extends NamedClientCommand {
         @Option(
                 names = "--with",
                 paramLabel = "NODE",
                 description = "Place the client on this node's side of every partition.")
         private @Nullable String with;
 
+        @Option(names = "--delete", description = "Delete the client: stop its writes and close its connections.")
+        private boolean delete;
+
+        @Override
+        void validate() {
+            require(with == null || !delete, "--delete takes no --with");
+        }
+
         @Override
         JsonNode request(ApiClient api) {
+            if (delete) {
+                return api.delete(path());
+            }
             ObjectNode body = Json.object();
             putIfGiven(body, "placeWith", with);
-            return api.put(clientPath(client), body);
+            return api.put(path(), body);
         }
 
         @Override
         String summary(JsonNode response) {
+            if (delete) {
+                return super.summary(response);
+            }
             List<String> sentinels = Json.strings(response.path("sentinelAddresses"));
             return super.summary(response) + "; addresses: "
                     + String.join(",", Json.strings(response.path("addresses")))
@@ -64,13 +101,7 @@ final class ClientCommands {
                 "  clusterjar write shop --start --key cart",
                 "  clusterjar write shop --stop"
             })
-    static final class Write extends JsonCommand {
-        @Parameters(
-                index = "0",
-                paramLabel = "CLIENT",
-                description = "The name of the client. It is created if it is new.")
-        private String client = "";
-
+    static final class Write extends NamedClientCommand {
         @Option(names = "--count", paramLabel = "N", order = 1, description = "Send this many writes now.")
         private @Nullable Integer count;
 
@@ -106,14 +137,14 @@ final class ClientCommands {
         @Override
         JsonNode request(ApiClient api) {
             if (stop) {
-                return api.delete(clientPath(client) + "/writer");
+                return api.delete(path() + "/writer");
             }
             ObjectNode body = Json.object();
             putIfGiven(body, "key", key);
             putIfGiven(body, "interval", interval);
             return count == null
-                    ? api.put(clientPath(client) + "/writer", body)
-                    : api.post(clientPath(client) + "/writes", body.put("count", count));
+                    ? api.put(path() + "/writer", body)
+                    : api.post(path() + "/writes", body.put("count", count));
         }
 
         @Override
@@ -134,12 +165,13 @@ final class ClientCommands {
             name = "exec",
             description = {
                 "Run a Redis command on a node and print the reply.",
-                "Redirects are not followed. The exit code is 1 after an error reply."
+                "Redirects are followed only with -c. The exit code is 1 after an error reply."
             },
             footer = {
                 "",
                 "Examples:",
                 "  clusterjar exec node-1 -- CLUSTER INFO",
+                "  clusterjar exec node-1 -c -- SET greeting hello",
                 "  clusterjar exec node-2 -- LRANGE queue 0 -1",
                 "  clusterjar exec node-2 --line \"KEYS *\""
             })
@@ -157,6 +189,11 @@ final class ClientCommands {
                         + " where Java replaces such an ARG with file names.")
         private @Nullable String line;
 
+        @Option(
+                names = {"-c", "--follow-redirects"},
+                description = "Follow MOVED and ASK, like redis-cli -c, and print which node answered.")
+        private boolean followRedirects;
+
         @Override
         void validate() {
             require(args.isEmpty() == (line != null), "exec requires either the words of a command or --line");
@@ -167,11 +204,17 @@ final class ClientCommands {
             ObjectNode body = Json.object();
             putIfGiven(body, "args", args);
             putIfGiven(body, "line", line);
+            putIfGiven(body, "followRedirects", followRedirects);
             return api.post(NodeCommands.nodePath(node, "commands"), body);
         }
 
         @Override
         void print(JsonNode response, PrintStream out) {
+            List<String> redirects = Json.strings(response.path("redirects"));
+            if (!redirects.isEmpty()) {
+                out.println(Text.line("-> Redirected to "
+                        + response.path("node").asText() + " (" + String.join(", ", redirects) + ")"));
+            }
             out.println(Text.lines(response.path("text").asText()));
         }
 
@@ -179,9 +222,5 @@ final class ClientCommands {
         int exitCode(JsonNode response) {
             return response.path("error").asBoolean() ? ExitCode.SOFTWARE : ExitCode.OK;
         }
-    }
-
-    private static String clientPath(String client) {
-        return "/v1/clients/" + ApiClient.encode(client);
     }
 }

@@ -18,6 +18,21 @@ final class NodeCommands {
     private NodeCommands() {}
 
     @Command(
+            name = "stop",
+            description = {"Shut a node down cleanly.", "'restart' starts it again. 'down' stops the whole deployment."
+            },
+            footer = {"", "Examples:", "  clusterjar stop node-1"})
+    static final class Stop extends JsonCommand {
+        @Parameters(index = "0", paramLabel = "NODE", description = "The name, ID or address of a node.")
+        private String node = "";
+
+        @Override
+        JsonNode request(ApiClient api) {
+            return api.post(nodePath(node, "stop"), Json.object());
+        }
+    }
+
+    @Command(
             name = "restart",
             description = {"Restart a node, whether it is running or down."},
             footer = {

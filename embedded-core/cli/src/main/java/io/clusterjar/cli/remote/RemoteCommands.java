@@ -36,6 +36,7 @@ public final class RemoteCommands {
             case "pause" -> new FaultCommands.Pause();
             case "heal" -> new FaultCommands.Heal();
             case "faults" -> new FaultCommands.Faults();
+            case "stop" -> new NodeCommands.Stop();
             case "restart" -> new NodeCommands.Restart();
             case "resume" -> new NodeCommands.Resume();
             case "failover" -> new NodeCommands.Failover();

@@ -12,7 +12,7 @@ final class Results {
         String rest = description.substring(verb.length());
         return switch (verb) {
             case "Crash", "Fail", "Heal", "Inject", "Partition", "Restart", "Start", "Wait" -> verb + "ed" + rest;
-            case "Advance", "Isolate", "Migrate", "Pause", "Place", "Resume" -> verb + "d" + rest;
+            case "Advance", "Delete", "Isolate", "Migrate", "Pause", "Place", "Resume" -> verb + "d" + rest;
             case "Freeze", "Unfreeze" -> verb.replace("eeze", "oze") + rest;
             case "Hold" -> "Held" + rest;
             case "Stop" -> "Stopped" + rest;

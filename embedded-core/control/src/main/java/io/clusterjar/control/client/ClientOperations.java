@@ -33,6 +33,22 @@ final class ClientOperations {
         }
     }
 
+    /** Deletes a client. Java has no such call, so a test resets its connections and its placement. */
+    record Delete(ClientView view) implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms(
+                    "Delete client " + view.name(),
+                    CommandLine.of("client", view, "--delete").text(),
+                    Code.of("#.network().linksOf($.placeAlone()).reset();", view));
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of(Trait.PREDICTABLE, Trait.PLACES_CLIENT);
+        }
+    }
+
     /** Sends a batch of writes. */
     record Write(ClientView view, @Nullable String key, int count, int acknowledged, List<WriteRun> runs)
             implements Operation {

@@ -2,6 +2,7 @@ package io.clusterjar.control.client;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.clusterjar.ActiveFault;
 import io.clusterjar.ClientView;
 import io.clusterjar.ServerNode;
 import io.clusterjar.control.export.WriteRun.Outcome;
@@ -13,13 +14,14 @@ import io.clusterjar.control.session.Durations;
 import io.clusterjar.control.session.Session;
 import io.clusterjar.control.state.WriterActivity;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Routes for client views, writers and commands. */
+/** Routes for client views and their writers. */
 public final class ClientRoutes {
     static final int MAX_NAME_CHARS = 64;
     static final int MAX_KEY_CHARS = 128;
@@ -57,9 +59,25 @@ public final class ClientRoutes {
             @Nullable
             String placeWith) {}
 
+    record Creation(
+            @JsonPropertyDescription("Whether this request created the client, because its name was new.")
+            boolean created,
+
+            @JsonPropertyDescription("The names of the other clients, which help to notice a misspelled name.")
+            List<String> otherClients) {}
+
+    record ClientDeleted(
+            @JsonPropertyDescription("The name of the deleted client.")
+            String name,
+
+            @JsonPropertyDescription("The recorded action.") Action action) {}
+
     record ClientChanged(
             @JsonUnwrapped @JsonPropertyDescription("The client view.")
             Client client,
+
+            @JsonUnwrapped @JsonPropertyDescription("Whether the client is new.")
+            Creation creation,
 
             @JsonPropertyDescription("The recorded action.") Action action) {}
 
@@ -96,6 +114,9 @@ public final class ClientRoutes {
             @JsonPropertyDescription("The hash tag of the keys.")
             String key,
 
+            @JsonUnwrapped @JsonPropertyDescription("Whether the client is new.")
+            Creation creation,
+
             @JsonPropertyDescription("The recorded action.") Action action) {}
 
     record StartWriter(
@@ -113,6 +134,9 @@ public final class ClientRoutes {
                 Route.get("/v1/clients", "Lists the client views").json(ClientList.class, ClientRoutes::list),
                 Route.put("/v1/clients/{name}", "Creates or places a client view")
                         .json(PlaceClient.class, ClientChanged.class, ClientRoutes::place),
+                Route.delete("/v1/clients/{name}", "Deletes a client view, with its writer and connections")
+                        .slow()
+                        .json(ClientDeleted.class, ClientRoutes::delete),
                 Route.post("/v1/clients/{name}/writes", "Sends writes through a client view")
                         .slow()
                         .json(SendWrites.class, WritesSent.class, ClientRoutes::write),
@@ -127,10 +151,32 @@ public final class ClientRoutes {
 
     private static ClientList list(Request request) {
         Session session = request.session();
-        return new ClientList(session.deployment().clientViews().stream()
+        return new ClientList(
+                views(session).stream().map(view -> describe(session, view)).toList());
+    }
+
+    private static List<ClientView> views(Session session) {
+        return session.clientViews().stream()
                 .filter(view -> !view.name().equals(WriterActivity.COMMAND_VIEW))
-                .map(view -> describe(session, view))
-                .toList());
+                .toList();
+    }
+
+    /** Returns what the response reports about the client's name. Called before {@link #view} creates the client. */
+    private static Creation creation(Request request) {
+        List<String> names = new ArrayList<>(
+                views(request.session()).stream().map(ClientView::name).toList());
+        return new Creation(!names.remove(request.path("name")), names);
+    }
+
+    private static ClientView existingView(Request request) {
+        String name = request.path("name");
+        List<ClientView> views = views(request.session());
+        return views.stream()
+                .filter(view -> view.name().equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                        ApiException.notFound("There is no client " + ApiException.quote(name) + "; the clients are "
+                                + views.stream().map(ClientView::name).toList()));
     }
 
     private static Client describe(Session session, ClientView view) {
@@ -145,6 +191,7 @@ public final class ClientRoutes {
                 nodes);
     }
 
+    /** Returns the client that the path names, and creates it if it is new. */
     private static ClientView view(Request request) {
         String name = request.path("name");
         if (name.length() > MAX_NAME_CHARS || !name.matches("[A-Za-z0-9_][A-Za-z0-9_-]*")) {
@@ -162,6 +209,7 @@ public final class ClientRoutes {
     private static ClientChanged place(Request request, PlaceClient body) {
         Session session = request.session();
         ServerNode node = body.placeWith() == null ? null : session.server("placeWith", body.placeWith());
+        Creation creation = creation(request);
         ClientView view = view(request);
         if (node == null) {
             view.placeAlone();
@@ -170,7 +218,7 @@ public final class ClientRoutes {
             Writers.of(session).writer(view).target(null); // chooses the shard while the node is still in it
         }
         Action action = session.actions().add(new ClientOperations.Place(view, node));
-        return new ClientChanged(describe(session, view), action);
+        return new ClientChanged(describe(session, view), creation, action);
     }
 
     private static WritesSent write(Request request, SendWrites body) {
@@ -179,6 +227,7 @@ public final class ClientRoutes {
         }
         checkKey(body.key());
         Session session = request.session();
+        Creation creation = creation(request);
         ClientView view = view(request);
         Writers writers = Writers.of(session);
         Writer writer = writers.writer(view);
@@ -195,6 +244,7 @@ public final class ClientRoutes {
                 batch.lastError().orElse(null),
                 new Redirects(batch.moved(), batch.ask()),
                 target.tag(),
+                creation,
                 action);
     }
 
@@ -207,23 +257,47 @@ public final class ClientRoutes {
                     "interval=" + Durations.cli(interval) + " must be at least " + Durations.cli(MIN_INTERVAL));
         }
         Session session = request.session();
+        Creation creation = creation(request);
         ClientView view = view(request);
         Writers writers = Writers.of(session);
-        writers.start(view, writers.writer(view).target(body.key()), interval);
+        try {
+            writers.start(view, writers.writer(view).target(body.key()), interval);
+        } catch (ApiException refused) {
+            if (creation.created()) {
+                remove(session, view);
+            }
+            throw refused;
+        }
         Action action = session.actions().add(new ClientOperations.WriteLoop(view, body.key(), interval));
-        return new ClientChanged(describe(session, view), action);
+        return new ClientChanged(describe(session, view), creation, action);
     }
 
     private static ClientChanged stop(Request request) {
         Session session = request.session();
-        String name = request.path("name");
-        ClientView view = session.clientViews().stream()
-                .filter(known -> known.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> ApiException.notFound("There is no client " + ApiException.quote(name)));
+        ClientView view = existingView(request);
         Writers.of(session).stop(view);
         Action action = session.actions().add(new ClientOperations.WriteLoop(view, null, null));
-        return new ClientChanged(describe(session, view), action);
+        return new ClientChanged(describe(session, view), creation(request), action);
+    }
+
+    private static ClientDeleted delete(Request request) {
+        Session session = request.session();
+        ClientView view = existingView(request);
+        for (ActiveFault fault : session.deployment().activeFaults()) {
+            if (fault.sideA().contains(view.name()) || fault.sideB().contains(view.name())) {
+                throw ApiException.conflict("Fault " + fault.id() + " names client " + view.name()
+                        + ", and would affect a new client of that name; heal it first");
+            }
+        }
+        remove(session, view);
+        session.deployment().network().linksOf(view).reset();
+        return new ClientDeleted(view.name(), session.actions().add(new ClientOperations.Delete(view)));
+    }
+
+    @SuppressWarnings("deprecation") // tests need not close a view, but a server must free its ports
+    private static void remove(Session session, ClientView view) {
+        Writers.of(session).delete(view);
+        view.close();
     }
 
     private static void checkKey(@Nullable String key) {

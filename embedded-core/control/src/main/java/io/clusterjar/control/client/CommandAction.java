@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,21 +23,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * A command that ran at a node, without its passwords.
  *
+ * @param first the node that got the command first
+ * @param follow whether redirects were to be followed
+ * @param node the node that replied
+ * @param routed whether a cluster redirected the command, so that a replay needs a cluster client
  * @param args the words as they were typed, with one character per byte
  * @param java the Java expression of each word that was sent
  * @param answered false if the reply was missing or too large
  * @param expectedError why a replay can get an error reply, or null
  */
 record CommandAction(
+        ServerNode first,
+        boolean follow,
         ServerNode node,
+        boolean routed,
         List<String> args,
         List<Object> java,
         boolean answered,
-        @Nullable String expectedError) implements Operation {
+        @Nullable String expectedError)
+        implements Operation {
     private static final String REDACTED = "redacted";
     private static final int MAX_DESCRIPTION_CHARS = 80;
 
-    static Action record(Session session, ServerNode node, List<String> typed, CommandRunner.Result result) {
+    static Action record(
+            Session session, ServerNode first, boolean follow, List<String> typed, CommandRunner.Outcome outcome) {
+        CommandRunner.Result result = outcome.result();
         List<String> sent = redact(result.args());
         List<String> shown = new ArrayList<>(sent);
         shown.set(0, typed.get(0));
@@ -50,7 +59,9 @@ record CommandAction(
                         .<Object>map(arg -> Code.of("$.getBytes($.ISO_8859_1)", arg, StandardCharsets.class))
                         .toList()
                 : expressions(session, sent);
-        return session.actions().add(new CommandAction(node, shown, java, result.answered(), error));
+        boolean routed = session.topology().hasSlots() && !outcome.redirects().isEmpty();
+        return session.actions()
+                .add(new CommandAction(first, follow, outcome.node(), routed, shown, java, result.answered(), error));
     }
 
     @Override
@@ -59,14 +70,22 @@ record CommandAction(
         String summary =
                 line.length() > MAX_DESCRIPTION_CHARS ? line.substring(0, MAX_DESCRIPTION_CHARS) + "..." : line;
         String cli = isBinary(args) || line.contains("\\x00")
-                ? Json.cli("POST", "/v1/nodes/" + node.name() + "/commands", Map.of("line", line))
-                : CommandLine.of("exec", node, "--")
+                ? Json.cli(
+                        "POST",
+                        "/v1/nodes/" + first.name() + "/commands",
+                        new CommandRoute.RunCommand(null, line, follow ? true : null))
+                : CommandLine.of("exec", first)
+                        .option("--follow-redirects", follow)
+                        .arguments(List.of("--"))
                         .arguments(args.stream().map(CommandAction::text).toList())
                         .text();
         Code statement = !answered
                 ? Code.comment("Not repeated, because its reply was missing or too large: " + line)
                 : expectedError == null ? statement() : statement().ignoringErrorReply(expectedError);
-        return new Forms("Run " + summary + " at " + node.name(), cli, statement);
+        return new Forms(
+                "Run " + summary + " at " + first.name() + (node == first ? "" : ", redirected to " + node.name()),
+                cli,
+                statement);
     }
 
     @Override
@@ -79,8 +98,9 @@ record CommandAction(
 
     private Code statement() {
         Code call = Code.of(isBinary(args) ? ".executeBytes($);" : ".execute($);", java);
-        Object target = node instanceof ProxyNode ? Code.of("(($) $)", ProxyNode.class, node) : node;
-        return isBinary(args) || node instanceof ProxyNode
+        Object target =
+                routed ? Code.of("#") : node instanceof ProxyNode ? Code.of("(($) $)", ProxyNode.class, node) : node;
+        return routed || isBinary(args) || node instanceof ProxyNode
                 ? Code.of("try (var client = $.client()) {\n    client$\n}", target, call)
                 : Code.of("$$", target, call);
     }

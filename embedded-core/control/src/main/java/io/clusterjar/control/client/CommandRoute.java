@@ -22,7 +22,11 @@ final class CommandRoute {
             List<String> args,
 
             @JsonPropertyDescription("The command as typed in redis-cli, with its quoting.") @Nullable
-            String line) {}
+            String line,
+
+            @JsonPropertyDescription("Whether to follow MOVED and ASK, like redis-cli -c. The default is false.")
+            @Nullable
+            Boolean followRedirects) {}
 
     record CommandReply(
             @JsonPropertyDescription("The reply as redis-cli prints it.")
@@ -30,6 +34,12 @@ final class CommandRoute {
 
             @JsonPropertyDescription("Whether the reply is an error, missing or too large.")
             boolean error,
+
+            @JsonPropertyDescription("The node that got the command last, and gave the reply.")
+            String node,
+
+            @JsonPropertyDescription("The MOVED and ASK replies that were followed, in order.")
+            List<String> redirects,
 
             @JsonPropertyDescription("The recorded action.") Action action) {}
 
@@ -54,8 +64,14 @@ final class CommandRoute {
             throw ApiException.invalid(
                     field, field + " has " + bytes + " bytes, but the limit is " + MAX_COMMAND_BYTES);
         }
-        CommandRunner.Result result = CommandRunner.of(session).run(node, args, field);
-        return new CommandReply(result.text(), result.error(), CommandAction.record(session, node, args, result));
+        boolean follow = Boolean.TRUE.equals(body.followRedirects());
+        CommandRunner.Outcome outcome = CommandRunner.of(session).run(node, args, field, follow);
+        return new CommandReply(
+                outcome.result().text(),
+                outcome.result().error(),
+                outcome.node().name(),
+                outcome.redirects(),
+                CommandAction.record(session, node, follow, args, outcome));
     }
 
     private static List<String> arguments(RunCommand body) {

@@ -11,7 +11,10 @@ import io.clusterjar.control.session.Session;
 import io.clusterjar.control.session.SessionState;
 import io.clusterjar.control.session.TopologyStrategy;
 import io.clusterjar.control.state.WriterActivity;
+import io.clusterjar.internal.client.NodeDirectory;
 import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.Route;
+import io.clusterjar.internal.client.SlotMap;
 import io.clusterjar.internal.client.SocketConnection;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -38,16 +41,27 @@ final class CommandRunner implements SessionState {
     /** The ACL user that exists while a script runs. */
     static final String SCRIPT_USER = "clusterjar-script";
 
+    static final int MAX_REDIRECTS = 5;
+
     private static final Duration REAL_TIME_LIMIT = Duration.ofSeconds(5);
     private static final Duration MAX_QUEUE_TIME = Duration.ofSeconds(15);
 
     /**
-     * The result of a command.
+     * The result of a command at one node.
      *
      * @param args the arguments, with the command's original name
      * @param answered false if the reply is missing or too large
+     * @param reply the reply to the command, or null if there is none
      */
-    record Result(List<String> args, String text, boolean error, boolean answered) {}
+    record Result(
+            List<String> args,
+            String text,
+            boolean error,
+            boolean answered,
+            @Nullable Reply reply) {}
+
+    /** The last node that got a command, its result, and the redirects that led there. */
+    record Outcome(ServerNode node, Result result, List<String> redirects) {}
 
     private final RedisDeployment deployment;
     private final CommandPolicy policy;
@@ -63,23 +77,42 @@ final class CommandRunner implements SessionState {
     }
 
     /** Runs a command whose arguments have one character per byte. A refusal names the request's {@code field}. */
-    Result run(ServerNode node, List<String> args, String field) {
+    Outcome run(ServerNode first, List<String> args, String field, boolean followRedirects) {
+        NodeDirectory<ServerNode> directory =
+                (host, port, from) -> ViewTransport.nodeAt(deployment, viewFor(from), port);
+        Route.Policy limits = new Route.Policy(followRedirects ? MAX_REDIRECTS : 0, 0, true);
+        Route<ServerNode> route = new Route<>(limits, directory, new SlotMap<>(), SlotMap.NO_SLOT, first);
+        List<String> redirects = new ArrayList<>();
         acquire();
         try {
-            if (node.state() != NodeState.RUNNING) {
-                throw ApiException.conflict(node.name() + " is "
-                        + (node.state() == NodeState.PAUSED ? "paused; resume it first" : "down; restart it first"));
-            }
-            ClientView view = viewFor(node);
-            ClusterTimeout timeout = new ClusterTimeout(deployment, REAL_TIME_LIMIT);
-            try (SocketConnection connection = ViewTransport.connect(node, view, MAX_REPLY_BYTES, timeout)) {
-                Result result = exchange(node, connection, timeout, args, field);
-                return view == null ? result : withOwnPorts(result, view);
-            } catch (IOException e) {
-                throw ApiException.conflict("The command was not sent to " + node.name() + ": " + e.getMessage());
+            while (true) {
+                Result result = runAt(route, args, field);
+                if (result.reply() == null || route.onReply(result.reply()) != Route.Step.SEND) {
+                    return new Outcome(route.node(), result, redirects);
+                }
+                redirects.add(result.text().substring(RedisCli.ERROR_PREFIX.length()));
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    private Result runAt(Route<ServerNode> route, List<String> args, String field) {
+        ServerNode node = route.node();
+        if (node.state() != NodeState.RUNNING) {
+            throw ApiException.conflict(
+                    (route.redirects().isEmpty() ? node.name() : "The redirect leads to " + node.name() + ", which")
+                            + (node.state() == NodeState.PAUSED
+                                    ? " is paused; resume it first"
+                                    : " is down; restart it first"));
+        }
+        ClientView view = viewFor(node);
+        ClusterTimeout timeout = new ClusterTimeout(deployment, REAL_TIME_LIMIT);
+        try (SocketConnection connection = ViewTransport.connect(node, view, MAX_REPLY_BYTES, timeout)) {
+            Result result = exchange(route, connection, timeout, args, field);
+            return view == null ? result : withOwnPorts(result, view);
+        } catch (IOException e) {
+            throw ApiException.conflict("The command was not sent to " + node.name() + ": " + e.getMessage());
         }
     }
 
@@ -103,8 +136,13 @@ final class CommandRunner implements SessionState {
     }
 
     private Result exchange(
-            ServerNode node, SocketConnection connection, ClusterTimeout timeout, List<String> typed, String field)
+            Route<ServerNode> route,
+            SocketConnection connection,
+            ClusterTimeout timeout,
+            List<String> typed,
+            String field)
             throws IOException {
+        ServerNode node = route.node();
         List<String> args = new ArrayList<>(typed);
         if (!(node instanceof ProxyNode)) { // proxies do not answer COMMAND INFO, and forward only data commands
             connection.send(encode(List.of("COMMAND", "INFO", typed.get(0))));
@@ -131,25 +169,31 @@ final class CommandRunner implements SessionState {
             String name = ApiException.quote(command.replace('|', ' ').toUpperCase(Locale.ROOT));
             throw new ApiException(400, "command-refused", name + " is refused: " + refusal.get(), field);
         }
-        return script ? runScript(connection, timeout, typed, args) : send(connection, typed, args);
+        if (script) {
+            restrict(connection);
+            timeout.expectScript();
+        }
+        if (route.isAsking()) {
+            connection.call("ASKING");
+        }
+        connection.send(encode(typed));
+        if (script) {
+            connection.send(encode(List.of("ACL", "DELUSER", SCRIPT_USER)));
+        }
+        Result result = receive(connection, args);
+        if (script && result.answered()) {
+            connection.receive();
+        }
+        return result;
     }
 
-    /** Runs a script as a user without administrative commands, because its text does not show what it calls. */
-    private Result runScript(SocketConnection connection, ClusterTimeout timeout, List<String> typed, List<String> args)
-            throws IOException {
+    /** Switches to a user without administrative commands, because a script's text does not show what it calls. */
+    private void restrict(SocketConnection connection) throws IOException {
         String password = UUID.randomUUID().toString();
         String channels = TopologyStrategy.of(deployment).sentinels().isEmpty() ? "allchannels" : "resetchannels";
         String rules = "reset on >" + password + " allkeys " + channels + " +@all -@admin -migrate +acl|deluser";
         requireOk(connection.call(("ACL SETUSER " + SCRIPT_USER + " " + rules).split(" ", -1)));
         requireOk(connection.call("AUTH", SCRIPT_USER, password));
-        timeout.expectScript();
-        connection.send(encode(typed));
-        connection.send(encode(List.of("ACL", "DELUSER", SCRIPT_USER)));
-        Result result = receive(connection, args);
-        if (result.answered()) {
-            connection.receive();
-        }
-        return result;
     }
 
     private static void requireOk(Reply reply) throws IOException {
@@ -158,16 +202,11 @@ final class CommandRunner implements SessionState {
         }
     }
 
-    private static Result send(SocketConnection connection, List<String> typed, List<String> args) throws IOException {
-        connection.send(encode(typed));
-        return receive(connection, args);
-    }
-
     private static Result receive(SocketConnection connection, List<String> args) {
         String command = CommandPolicy.nameOf(args);
         try {
             Reply reply = connection.receive();
-            return new Result(args, RedisCli.format(command, reply), reply.isError(), true);
+            return new Result(args, RedisCli.format(command, reply), reply.isError(), true, reply);
         } catch (SocketConnection.UnusableReplyException e) {
             return failure(args, "The command was executed, but " + e.getMessage(), false);
         } catch (SocketTimeoutException e) {
@@ -187,7 +226,7 @@ final class CommandRunner implements SessionState {
     }
 
     private static Result failure(List<String> args, String message, boolean answered) {
-        return new Result(args, "(error) " + message, true, answered);
+        return new Result(args, RedisCli.ERROR_PREFIX + message, true, answered, null);
     }
 
     /** Replaces the view's ports in redirects and topology replies, so that they match what the user sees elsewhere. */
@@ -195,6 +234,6 @@ final class CommandRunner implements SessionState {
         Map<String, String> ports = new HashMap<>();
         deployment.servers().forEach(node -> ports.put(String.valueOf(view.portOf(node)), String.valueOf(node.port())));
         String text = ReplyPorts.replace(CommandPolicy.nameOf(result.args()), result.text(), ports);
-        return new Result(result.args(), text, result.error(), result.answered());
+        return new Result(result.args(), text, result.error(), result.answered(), result.reply());
     }
 }

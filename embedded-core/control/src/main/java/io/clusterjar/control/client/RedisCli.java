@@ -12,6 +12,8 @@ import java.util.Set;
 
 /** The input and output syntax of {@code redis-cli}. Arguments and replies have one character per byte. */
 final class RedisCli {
+    static final String ERROR_PREFIX = "(error) ";
+
     /** Commands whose reply redis-cli prints without quotes. */
     private static final Set<String> RAW_OUTPUT = AllowLists.words("""
             info lolwut client|info client|list cluster|info cluster|nodes latency|doctor latency|graph memory|doctor
@@ -116,7 +118,7 @@ final class RedisCli {
     private static String format(Reply reply, String indent, int depth) throws UnusableReplyException {
         return switch (reply.type()) {
             case STATUS -> printable(reply.text());
-            case ERROR -> "(error) " + printable(reply.text());
+            case ERROR -> ERROR_PREFIX + printable(reply.text());
             case INTEGER -> "(integer) " + reply.text();
             case BULK -> quote(reply.text());
             case NIL -> "(nil)";

@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
@@ -38,6 +40,9 @@ public final class Writers implements SessionState {
 
     /** Writers whose threads may still be in their last write. */
     private final List<ContinuousWriter> stopping = new CopyOnWriteArrayList<>();
+
+    /** Views that a concurrent request may still hold. They must not get a new writer. */
+    private final Set<ClientView> deleted = Collections.newSetFromMap(new WeakHashMap<>());
 
     private boolean closed;
 
@@ -119,6 +124,9 @@ public final class Writers implements SessionState {
         if (closed) {
             throw ApiException.conflict("The control API of this deployment is closed");
         }
+        if (deleted.contains(view)) {
+            throw ApiException.conflict("Client " + view.name() + " was deleted");
+        }
         return writers.computeIfAbsent(view.name(), name -> new Writer(view));
     }
 
@@ -142,6 +150,19 @@ public final class Writers implements SessionState {
     /** Stops continuous writing. It waits for the current write without the monitor, which other clients need. */
     void stop(ClientView view) {
         requestStop(view.name()).ifPresent(this::awaitStopped);
+    }
+
+    /** Stops all writing of a client, and closes the connections of its writer. */
+    void delete(ClientView view) {
+        Writer writer;
+        synchronized (this) {
+            deleted.add(view);
+            writer = writers.remove(view.name());
+        }
+        stop(view);
+        if (writer != null) {
+            writer.close();
+        }
     }
 
     private synchronized Optional<ContinuousWriter> requestStop(String name) {

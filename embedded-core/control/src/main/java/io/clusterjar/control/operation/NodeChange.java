@@ -37,11 +37,7 @@ record NodeChange(Verb verb, ServerNode node, @Nullable ServerVersion version) i
                         Quoting.cli("restart", name, "--without-data"),
                         Code.of("$.restartWithoutData();", node));
             case RESUME -> new Forms("Resume " + name, Quoting.cli("resume", name), Code.of("$.resume();", node));
-            case STOP ->
-                new Forms(
-                        "Stop " + name,
-                        Quoting.cli("api", "POST", "/v1/nodes/" + name + "/stop"),
-                        Code.of("$.stop();", node));
+            case STOP -> new Forms("Stop " + name, Quoting.cli("stop", name), Code.of("$.stop();", node));
             case REMOVE ->
                 new Forms(
                         "Remove " + name,

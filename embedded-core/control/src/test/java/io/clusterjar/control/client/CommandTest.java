@@ -7,6 +7,8 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.RequestPattern;
+import io.clusterjar.ReshardStep;
 import io.clusterjar.control.ApiFixture;
 import io.clusterjar.control.http.Json;
 import java.io.IOException;
@@ -97,6 +99,69 @@ class CommandTest {
         cluster.network().isolate(other);
         assertThat(send(api, other.name(), "GET k").ok().get("text").asText())
                 .isEqualTo("(error) MOVED " + EmbeddedCluster.slotOf("k") + " " + node.address());
+    }
+
+    private ApiFixture.Response follow(ClusterNode first, String line) {
+        return api.send(
+                "POST",
+                "/v1/nodes/" + first.name() + "/commands",
+                Json.write(Map.of("line", line, "followRedirects", true)));
+    }
+
+    private ClusterNode otherMaster() {
+        return cluster.masters().stream()
+                .filter(master -> master != node)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void shouldFollowMovedOnRequestAndNameTheNodeThatAnswered() {
+        ClusterNode other = otherMaster();
+        JsonNode unfollowed = send(api, other.name(), "INCR k").ok();
+        assertThat(unfollowed.get("node").asText()).isEqualTo(other.name());
+        assertThat(unfollowed.get("redirects")).isEmpty();
+
+        cluster.network().isolate(other);
+        JsonNode followed = follow(other, "INCR k").ok();
+        assertThat(followed.get("text").asText()).isEqualTo("(integer) 1");
+        assertThat(followed.get("node").asText()).isEqualTo(node.name());
+        assertThat(followed.get("redirects"))
+                .extracting(JsonNode::asText)
+                .containsExactly("MOVED " + EmbeddedCluster.slotOf("k") + " " + node.address());
+        assertThat(followed.at("/action/java").asText()).contains("cluster.client()");
+
+        node.crash();
+        assertThat(follow(other, "INCR k").error(409).get("message").asText())
+                .startsWith("The redirect leads to " + node.name() + ", which is down");
+    }
+
+    @Test
+    void shouldFollowAskWhenACommandOrScriptUsesAMigratingSlot() {
+        ClusterNode target = otherMaster();
+        cluster.reshard("k").to(target, ReshardStep.OPENED);
+        assertThat(follow(node, "INCR k").ok().get("node").asText()).isEqualTo(target.name());
+        JsonNode script = follow(target, "EVAL \"return redis.call('INCR', KEYS[1])\" 1 k")
+                .ok();
+        assertThat(script.get("text").asText()).isEqualTo("(integer) 2");
+        assertThat(script.get("redirects"))
+                .extracting(redirect -> redirect.asText().split(" ", 2)[0])
+                .containsExactly("MOVED", "ASK");
+    }
+
+    @Test
+    void shouldReturnARedirectWhenItLoopsOrLeavesTheDeployment() throws IOException {
+        cluster.when(RequestPattern.command("GET")).answerMoved(node);
+        JsonNode loop = follow(node, "GET k").ok();
+        assertThat(loop.get("text").asText()).startsWith("(error) MOVED");
+        assertThat(loop.get("redirects")).hasSize(CommandRunner.MAX_REDIRECTS);
+
+        try (ServerSocketChannel outside = listener()) {
+            String redirect = "MOVED 1 127.0.0.1:" + outside.socket().getLocalPort();
+            cluster.when(RequestPattern.command("INCR")).answerError(redirect);
+            assertThat(follow(node, "INCR k").ok().get("text").asText()).isEqualTo("(error) " + redirect);
+            assertThat(outside.accept()).isNull();
+        }
     }
 
     @Test

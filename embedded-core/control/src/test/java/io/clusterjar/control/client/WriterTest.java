@@ -1,8 +1,10 @@
 package io.clusterjar.control.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -10,6 +12,10 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Fault;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.control.ApiFixture;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -125,10 +131,59 @@ class WriterTest {
         for (int i = 0; i < Writers.MAX_CONTINUOUS; i++) {
             api.put("/v1/clients/limited" + i + "/writer", "{}").ok();
         }
-        api.put("/v1/clients/a/writer", "{}").error(429);
+        api.put("/v1/clients/refused/writer", "{}").error(429);
+        assertThat(cluster.clientViews()).extracting(ClientView::name).doesNotContain("refused");
         api.session().reset();
         assertThat(Thread.getAllStackTraces().keySet())
                 .noneMatch(thread -> thread.getName().contains("writer-limited"));
+    }
+
+    @Test
+    void shouldReportANewClientAndNameTheOthers() {
+        assertThat(api.put("/v1/clients/shop", "{}").ok().get("created").asBoolean())
+                .isTrue();
+        assertThat(write(api, "shop", "{'count':1}").get("created").asBoolean()).isFalse();
+        JsonNode misspelled = write(api, "shpo", "{'count':1}");
+        assertThat(misspelled.get("created").asBoolean()).isTrue();
+        assertThat(misspelled.get("otherClients"))
+                .extracting(JsonNode::asText)
+                .contains("shop")
+                .doesNotContain("shpo");
+        assertThat(api.delete("/v1/clients/sohp").error(404).get("message").asText())
+                .contains("shop, shpo");
+    }
+
+    @Test
+    void shouldEndTheWriterAndTheConnectionsWhenAClientIsDeleted() throws IOException {
+        ClusterNode node = cluster.node("node-1");
+        api.put("/v1/clients/gone", "{'placeWith':'node-1'}").ok();
+        write(api, "gone", "{'count':1}");
+        api.put("/v1/clients/gone/writer", "{}").ok();
+        ClientView view = cluster.clientView("gone");
+        try (Socket application = new Socket(node.host(), view.portOf(node))) {
+            application.setSoTimeout(60_000);
+            application.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.UTF_8));
+            assertThat(application.getInputStream().readNBytes(7)).asString().isEqualTo("+PONG\r\n");
+            Fault latency = cluster.network().linksOf(view).latency(Duration.ofMillis(1));
+            assertThat(api.delete("/v1/clients/gone").error(409).get("message").asText())
+                    .contains("heal it first");
+            latency.close();
+
+            api.delete("/v1/clients/gone").ok();
+
+            assertThatIOException()
+                    .isThrownBy(application.getInputStream()::read)
+                    .isInstanceOf(SocketException.class);
+        }
+        assertThat(cluster.clientViews()).doesNotContain(view);
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().contains("writer-gone"));
+        api.get("/v1/state").ok();
+        api.delete("/v1/clients/gone").error(404);
+        JsonNode again = write(api, "gone", "{'count':2}");
+        assertThat(again.get("created").asBoolean()).isTrue();
+        assertThat(counts(again)).containsExactly(2, 0, 0);
+        assertThat(cluster.clientView("gone").placedWith()).isEmpty();
     }
 
     @Test
