@@ -28,6 +28,8 @@ class OpenApiTest {
             PUT /v1/clients/app/writer
             GET /v1/clients
             DELETE /v1/clients/app/writer
+            PUT /v1/clients/old
+            DELETE /v1/clients/old
             POST /v1/nodes/node-1/commands {"line":"PING"}
             GET /v1/journal
             DELETE /v1/journal

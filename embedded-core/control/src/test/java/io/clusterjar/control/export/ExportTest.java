@@ -82,6 +82,22 @@ class ExportTest {
     }
 
     @Test
+    void shouldRepeatARedirectedCommandAndADeletedClient() throws Exception {
+        try (ApiFixture api =
+                new ApiFixture(EmbeddedCluster.builder().masters(3).replicas(0).start())) {
+            api.put("/v1/clients/a", "{'placeWith':'node-2'}").ok();
+            api.post("/v1/clients/a/writes", "{'count':2}").ok();
+            api.delete("/v1/clients/a").ok();
+            api.post("/v1/clients/a/writes", "{'count':1}").ok();
+            api.post("/v1/nodes/node-1/commands", "{'line':'SET foo 1','followRedirects':true}")
+                    .ok();
+
+            assertThat(exportAndRun(api))
+                    .containsSubsequence("write(", ".placeAlone()).reset();", "write(", "cluster.client()", "\"foo\"");
+        }
+    }
+
+    @Test
     void shouldAssertCountsWhenTheOutcomeIsDetermined() throws Exception {
         try (ApiFixture api = new ApiFixture(EmbeddedCluster.builder()
                 .masters(3)
