@@ -117,7 +117,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
         }
 
         @Override
-        public void prepareReset() {
+        public void beginReset() {
             close(); // listeners belong to the previous test
         }
 

@@ -19,12 +19,12 @@ import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.simulation.plan.FaultSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     // One handle per internal object, so that users can compare handles with ==.
     private final Map<Server, ServerNode> serverHandles = new ConcurrentHashMap<>();
     private final Map<ClientViews.View, ClientView> viewHandles = new ConcurrentHashMap<>();
-    private final List<StableEndpoint> stableEndpoints = new ArrayList<>();
+    private final List<StableEndpoint> stableEndpoints = new CopyOnWriteArrayList<>();
 
     private final Network network;
     private final Timeline timeline;

@@ -53,7 +53,6 @@ class SourceFileLengthTest {
             Map.entry("Membership.java", "One state machine: gossip and failure detection"),
             Map.entry("ConfigKey.java", "Table of all parameters"),
             Map.entry("DeploymentBuilder.java", "Public options shared by all topologies"),
-            Map.entry("Launcher.java", "The set of nodes of one deployment, from start to close"),
             Map.entry("RealTimeRuntime.java", "The threads and the clock of one runtime"),
             Map.entry("VirtualStream.java", "One end of an in-memory connection"),
             Map.entry("RequestFaultsTest.java", "Each request fault over each transport"),

@@ -8,6 +8,7 @@ import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.runtime.ClusterTime;
 import io.clusterjar.runtime.RealTimeLimit;
 import java.time.Duration;
@@ -20,6 +21,9 @@ public final class DefaultClusterClock implements ClusterClock {
     private static final double MAX_SPEED = 10_000;
     /** The longest advance with real servers, where the call has to wait in real time. */
     private static final Duration MAX_REAL_WAIT = Duration.ofMinutes(5);
+
+    /** Shorter advances are not recorded, because they would flood the timeline. */
+    private static final long MIN_RECORDED_ADVANCE_MS = 1000;
 
     private final Deployment deployment;
     private final ClusterTime time;
@@ -38,7 +42,7 @@ public final class DefaultClusterClock implements ClusterClock {
     public void advance(Duration duration) {
         deployment.checkOpen();
         TimeLimits.check("duration", Objects.requireNonNull(duration, "duration"));
-        deployment.launcher().recordAdvance(duration);
+        recordAdvance(duration);
         if (deployment.usesRedisServer()) {
             waitInRealTime(() -> false, duration);
         } else {
@@ -55,7 +59,7 @@ public final class DefaultClusterClock implements ClusterClock {
         boolean completed = deployment.usesRedisServer()
                 ? !waitInRealTime(late, duration)
                 : InternalCalls.call(() -> time.advance(duration, late));
-        deployment.launcher().recordAdvance(completed ? duration : Duration.ofNanos(time.nowNs() - startNs));
+        recordAdvance(completed ? duration : Duration.ofNanos(time.nowNs() - startNs));
         return completed;
     }
 
@@ -67,6 +71,12 @@ public final class DefaultClusterClock implements ClusterClock {
         return deployment.usesRedisServer()
                 ? waitInRealTime(condition, atMost)
                 : InternalCalls.call(() -> time.advanceUntil(condition, atMost));
+    }
+
+    private void recordAdvance(Duration duration) {
+        if (duration.toMillis() >= MIN_RECORDED_ADVANCE_MS) {
+            deployment.launcher().recorder().record(EventKind.CLOCK_ADVANCED, null, null, duration.toMillis(), 0, 0);
+        }
     }
 
     /** Waits in real time, because the clocks of real servers cannot be advanced. */

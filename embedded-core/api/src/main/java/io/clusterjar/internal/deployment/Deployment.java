@@ -184,21 +184,23 @@ public final class Deployment {
 
     /** Returns the running master of a cluster's slot, or else its owner according to the running nodes. */
     public Server masterOfSlot(int slot) {
-        return findMasterOfSlot(slot).orElseGet(() -> reportedOwnerOf(slot));
+        return query(() -> {
+            Server master = topology.masterOfSlotOrNull(slot);
+            return master != null ? master : reportedOwnerOf(slot);
+        });
     }
 
     private Server reportedOwnerOf(int slot) {
-        List<Address> owners = query(() -> runningNodes().stream()
+        List<Address> owners = runningNodes().stream()
                 .flatMap(node -> node.managedNode().ownerOf(slot).stream())
-                .toList());
-        return query(() -> owners.stream()
-                        .flatMap(owner -> serverRegistry.nodeAt(owner).stream())
-                        .findFirst())
-                .orElseThrow(() -> new ClusterjarException("slot " + slot + " is "
-                        + (owners.isEmpty()
-                                ? "not assigned to any node"
-                                : "owned by " + owners.get(0) + ", a node outside this deployment")
-                        + "\n" + summary()));
+                .toList();
+        String problem = owners.isEmpty()
+                ? "not assigned to any node"
+                : "owned by " + owners.get(0) + ", a node outside this deployment";
+        return owners.stream()
+                .flatMap(owner -> serverRegistry.nodeAt(owner).stream())
+                .findFirst()
+                .orElseThrow(() -> new ClusterjarException("slot " + slot + " is " + problem + "\n" + summary()));
     }
 
     public List<EndpointRecord> stableEndpoints() {
@@ -322,6 +324,7 @@ public final class Deployment {
     public void reset() {
         checkOpen();
         launcher.data().checkAvailable();
+        resettables.forEach(Resettable::beginReset);
         resettables.forEach(Resettable::prepareReset);
         atSafepoint(() -> {
             resettables.forEach(Resettable::beforeNodesReset);

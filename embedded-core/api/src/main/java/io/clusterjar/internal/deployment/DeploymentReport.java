@@ -37,25 +37,13 @@ public final class DeploymentReport {
                 .forEach((name, exit) ->
                         out.append(name).append(' ').append(exit).append('\n'));
         out.append("nodes:\n");
-        deployment.launcher().query(() -> {
-            for (Server node : deployment.nodes()) {
-                append(out, node);
-            }
-            for (Server server : deployment.servers()) {
-                if (server.isProxy()) {
-                    out.append("proxy ")
-                            .append(server)
-                            .append(' ')
-                            .append(server.stateText())
-                            .append('\n');
-                }
-            }
-            if (!deployment.topology().sentinels().isEmpty()) {
-                out.append("sentinels:\n");
-                deployment.topology().sentinels().forEach(sentinel -> appendSentinel(out, sentinel));
-            }
-            return out;
-        });
+        StringBuilder sentinels = new StringBuilder();
+        deployment
+                .queryEvenIfClosed(() -> serverLines(deployment))
+                .forEach((server, line) -> (server.isSentinel() ? sentinels : out)
+                        .append(server.isProxy() ? line : "  " + line)
+                        .append('\n'));
+        out.append(sentinels.isEmpty() ? "" : "sentinels:\n").append(sentinels);
         out.append("time: ").append(deployment.clock().now());
         ClockOffsets.describe(deployment.launcher()).ifPresent(offsets -> out.append(" (" + offsets + ")"));
         out.append('\n');
@@ -71,15 +59,15 @@ public final class DeploymentReport {
     public static Map<Server, String> serverLines(Deployment deployment) {
         Map<Server, String> lines = new LinkedHashMap<>();
         for (Server server : deployment.servers()) {
-            StringBuilder line = new StringBuilder();
+            StringBuilder line =
+                    new StringBuilder(server.isProxy() ? "proxy " + server : server.name() + " " + server.address());
+            line.append(' ').append(server.stateText());
             if (server.isRedisNode()) {
                 append(line, server);
             } else if (server.isSentinel()) {
                 appendSentinel(line, server);
-            } else {
-                line.append("proxy ").append(server).append(' ').append(server.stateText());
             }
-            lines.put(server, line.toString().strip());
+            lines.put(server, line.toString());
         }
         return lines;
     }
@@ -145,12 +133,11 @@ public final class DeploymentReport {
 
     private static void append(StringBuilder out, Server node) {
         NodeStatus status = node.managedNode().status();
-        out.append("  ").append(node.name()).append(' ').append(node.address()).append(' ');
-        out.append(node.stateText()).append(' ');
+
         out.append(
                 status.master()
-                        ? "master"
-                        : "replica of " + node.master().map(Server::name).orElse("?"));
+                        ? " master"
+                        : " replica of " + node.master().map(Server::name).orElse("?"));
         if (!status.master()) {
             out.append(status.linkUp() ? " (link up)" : " (link down)");
         }
@@ -176,17 +163,11 @@ public final class DeploymentReport {
         if (!status.failed().isEmpty()) {
             out.append(" failed ").append(names(node, status.failed()));
         }
-        out.append('\n');
     }
 
     private static void appendSentinel(StringBuilder out, Server server) {
         SentinelView sentinel = server.sentinel();
-        out.append("  ")
-                .append(server.name())
-                .append(' ')
-                .append(server.address())
-                .append(' ');
-        out.append(server.stateText()).append(sentinel.isTilted() ? " tilted" : "");
+        out.append(sentinel.isTilted() ? " tilted" : "");
         out.append(" epoch ").append(sentinel.currentEpoch());
         for (String master : server.deployment().topology().masterNames()) {
             out.append(' ').append(master).append('=');
@@ -195,15 +176,14 @@ public final class DeploymentReport {
             out.append(sentinel.seesDown(master) ? " (down)" : "");
             out.append(sentinel.isFailingOver(master) ? " (failing over)" : "");
         }
-        out.append('\n');
     }
 
     /** Returns the names of the nodes at these addresses, or the address of a node outside the deployment. */
     private static String names(Server observer, Collection<Address> addresses) {
         return addresses.stream()
-                .map(address -> observer.deployment().nodes().stream()
-                        .filter(node -> node.managedNode().isAt(address))
-                        .findFirst()
+                .map(address -> observer.deployment()
+                        .serverRegistry()
+                        .nodeAt(address)
                         .map(Server::name)
                         .orElseGet(address::toString))
                 .collect(Collectors.joining(","));

@@ -230,7 +230,7 @@ public final class NodeController implements Resettable {
         return started[0];
     }
 
-    /** Removes a proxy permanently, and runs {@code refreshServers} at the same safepoint. */
+    /** Removes a proxy permanently. */
     public void removeProxy(Server proxy) {
         launcher.ifOpen(() -> {
             launcher.proxies().remove(proxy.managedNode());

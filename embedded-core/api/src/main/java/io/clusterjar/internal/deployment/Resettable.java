@@ -5,7 +5,10 @@ package io.clusterjar.internal.deployment;
  * each phase, the subsystems run in the order of their {@linkplain Deployment#addResettable registration}.
  */
 public interface Resettable {
-    /** Runs first, while the nodes are running. */
+    /** Runs first. Detaches observers, which must not see the events that the reset causes. */
+    default void beginReset() {}
+
+    /** Runs while the nodes are still running. Completes work that must precede the reset. */
     default void prepareReset() {}
 
     /** Runs at the reset's safepoint, before the nodes are restored. Ends faults and held operations. */

@@ -70,7 +70,7 @@ public final class StandaloneTopology extends DeploymentTopology {
         if (shape.masters() > 1) {
             throw new ClusterjarException(
                     "The master of " + subject + " is ambiguous: the deployment has " + shape.masters()
-                            + " independent masters. Select a node with deployment.node(index) and use deployment.await().node(..)");
+                            + " independent masters. Select a node with node(index) and use await().node(..)");
         }
     }
 

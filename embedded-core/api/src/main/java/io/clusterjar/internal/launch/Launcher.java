@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * has the other lifecycle operations. Callable from any thread except a node's own.
  */
 public final class Launcher implements AutoCloseable {
-    /** Shorter advances are not recorded, because they would flood the timeline. */
-    private static final long MIN_RECORDED_ADVANCE_MS = 1000;
 
     private final LaunchSpec spec;
     private final NodeRuntime runtime;
@@ -217,13 +215,8 @@ public final class Launcher implements AutoCloseable {
 
     // ---- lifecycle
 
-    /**
-     * Restarts a node, stopping it first if necessary.
-     *
-     * @return true if it has started; otherwise it is still loading, and the caller must poll {@link #continueStart}
-     */
-    public boolean restart(ManagedNode node, boolean withoutData) {
-        boolean[] started = new boolean[1];
+    /** Restarts a node, stopping it first if necessary. The caller must then poll {@link #continueStart}. */
+    public void restart(ManagedNode node, boolean withoutData) {
         runtime.atSafepoint(() -> {
             if (!roster.contains(node) && !proxies.present().contains(node)) {
                 throw new IllegalStateException(node.name() + " was removed from " + name());
@@ -239,9 +232,8 @@ public final class Launcher implements AutoCloseable {
                 lifecycle.crash(node);
                 throw e;
             }
-            started[0] = continueStart(node);
+            continueStart(node);
         });
-        return started[0];
     }
 
     /**
@@ -418,13 +410,6 @@ public final class Launcher implements AutoCloseable {
             recorder.record(EventKind.DEPLOYMENT, null, null, reason);
             nodes().stream().filter(node -> !node.isDown()).forEach(ManagedNode::recordState);
         });
-    }
-
-    /** Records that the caller is about to advance the clock. */
-    public void recordAdvance(Duration duration) {
-        if (duration.toMillis() >= MIN_RECORDED_ADVANCE_MS) {
-            recorder.record(EventKind.CLOCK_ADVANCED, null, null, duration.toMillis(), 0, 0);
-        }
     }
 
     /** Runs {@code task} after {@code delay} of cluster time. */

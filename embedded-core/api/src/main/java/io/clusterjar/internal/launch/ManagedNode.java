@@ -164,8 +164,8 @@ public final class ManagedNode {
 
     /** Returns true if the node is running but blocked in {@code DEBUG SLEEP} or on a slow disk. */
     public boolean isAsleep() {
-        Incarnation latest = current;
-        return state == State.RUNNING && latest != null && latest.host().isAsleep();
+        Incarnation running = state == State.RUNNING ? current : null;
+        return running != null && running.host().isAsleep();
     }
 
     void deleteFiles() {
