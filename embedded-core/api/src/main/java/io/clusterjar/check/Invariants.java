@@ -1,11 +1,7 @@
 package io.clusterjar.check;
 
 import io.clusterjar.access.Handles;
-import io.clusterjar.internal.check.ElectionInvariants;
 import io.clusterjar.internal.check.LostWritesCheck;
-import io.clusterjar.internal.check.OwnershipInvariants;
-import io.clusterjar.internal.check.ReplicationInvariants;
-import io.clusterjar.internal.check.SentinelInvariants;
 import java.util.List;
 import java.util.Objects;
 

@@ -1,7 +1,6 @@
-package io.clusterjar.internal.check;
+package io.clusterjar.check;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.check.Scene;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.util.List;

@@ -1,9 +1,6 @@
-package io.clusterjar.internal.check;
+package io.clusterjar.check;
 
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.check.Invariant;
-import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.check.Scene;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.slot.SlotSet;
@@ -16,12 +13,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Slot and epoch invariants. */
-public final class OwnershipInvariants {
+final class OwnershipInvariants {
     private OwnershipInvariants() {}
 
-    /** See {@link io.clusterjar.check.Invariants#oneOwnerPerEpoch}. */
-    public static final class OneOwner implements Invariant.Watch {
-        public static final String NAME = "one-owner-per-epoch";
+    /** See {@link Invariants#oneOwnerPerEpoch}. */
+    static final class OneOwner implements Invariant.Watch {
+        static final String NAME = "one-owner-per-epoch";
 
         private final Scene scene;
         private final Map<Long, Map<String, SlotSet>> claims = new LinkedHashMap<>();
@@ -35,7 +32,7 @@ public final class OwnershipInvariants {
 
         private record Snapshot(long generation, long epoch) {}
 
-        public OneOwner(Scene scene) {
+        OneOwner(Scene scene) {
             this.scene = scene;
         }
 
@@ -90,9 +87,9 @@ public final class OwnershipInvariants {
         }
     }
 
-    /** See {@link io.clusterjar.check.Invariants#epochsNeverStepBack}. */
-    public static final class MonotonicEpochs implements Invariant.Watch {
-        public static final String NAME = "epochs-never-step-back";
+    /** See {@link Invariants#epochsNeverStepBack}. */
+    static final class MonotonicEpochs implements Invariant.Watch {
+        static final String NAME = "epochs-never-step-back";
 
         private final Scene scene;
         /** Running nodes only, so that the data of stopped nodes can be garbage collected. */
@@ -103,7 +100,7 @@ public final class OwnershipInvariants {
         /** One incarnation of a node. A restart or a hard reset starts a new one. */
         private record Incarnation(RedisNode process, String id) {}
 
-        public MonotonicEpochs(Scene scene) {
+        MonotonicEpochs(Scene scene) {
             this.scene = scene;
         }
 
@@ -134,13 +131,13 @@ public final class OwnershipInvariants {
         }
     }
 
-    /** See {@link io.clusterjar.check.Invariants#minorityDoesNotServe}. */
-    public static final class Minority implements Invariant.Watch {
-        public static final String NAME = "minority-does-not-serve";
+    /** See {@link Invariants#minorityDoesNotServe}. */
+    static final class Minority implements Invariant.Watch {
+        static final String NAME = "minority-does-not-serve";
 
         private final Scene scene;
 
-        public Minority(Scene scene) {
+        Minority(Scene scene) {
             this.scene = scene;
         }
 
@@ -163,13 +160,13 @@ public final class OwnershipInvariants {
         }
     }
 
-    /** See {@link io.clusterjar.check.Invariants#allAgreeAtTheEnd}. */
-    public static final class Agreement implements Invariant.Watch {
-        public static final String NAME = "all-agree-at-the-end";
+    /** See {@link Invariants#allAgreeAtTheEnd}. */
+    static final class Agreement implements Invariant.Watch {
+        static final String NAME = "all-agree-at-the-end";
 
         private final Scene scene;
 
-        public Agreement(Scene scene) {
+        Agreement(Scene scene) {
             this.scene = scene;
         }
 

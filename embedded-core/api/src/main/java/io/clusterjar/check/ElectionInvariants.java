@@ -1,9 +1,5 @@
-package io.clusterjar.internal.check;
+package io.clusterjar.check;
 
-import io.clusterjar.check.ClusterListener;
-import io.clusterjar.check.Invariant;
-import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.check.Scene;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.port.net.Address;
 import java.util.LinkedHashMap;
@@ -14,14 +10,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Cluster election invariants. */
-public final class ElectionInvariants {
+final class ElectionInvariants {
     /** How long after its last step a manual failover may request votes regardless of rank. */
     static final long MANUAL_FAILOVER_MS = 10_000;
 
     private ElectionInvariants() {}
 
     /** An invariant defined by a name and a watch factory. */
-    public record NamedInvariant(String name, Function<Scene, Invariant.Watch> watch) implements Invariant {
+    record NamedInvariant(String name, Function<Scene, Invariant.Watch> watch) implements Invariant {
         @Override
         public Watch begin(Scene scene) {
             return watch.apply(scene);
@@ -35,15 +31,15 @@ public final class ElectionInvariants {
 
     private record Ballot(String node, long epoch) {}
 
-    /** See {@link io.clusterjar.check.Invariants#oneVotePerEpoch}. Voters are identified by node ID. */
-    public static final class OneVote implements Invariant.Watch, ClusterListener {
-        public static final String NAME = "one-vote-per-epoch";
+    /** See {@link Invariants#oneVotePerEpoch}. Voters are identified by node ID. */
+    static final class OneVote implements Invariant.Watch, ClusterListener {
+        static final String NAME = "one-vote-per-epoch";
 
         private final Scene scene;
         private final Map<Ballot, String> votes = new LinkedHashMap<>();
         private final Map<String, Long> lastVoteEpochs = new LinkedHashMap<>();
 
-        public OneVote(Scene scene) {
+        OneVote(Scene scene) {
             this.scene = scene;
             scene.listen(this);
         }
@@ -89,14 +85,14 @@ public final class ElectionInvariants {
      * collision is resolved later. Also, a winner that is immediately replaced by a master that it has marked as FAIL
      * counts its old votes again.
      */
-    public static final class OneWinner implements Invariant.Watch, ClusterListener {
-        public static final String NAME = "one-winner-per-epoch";
+    static final class OneWinner implements Invariant.Watch, ClusterListener {
+        static final String NAME = "one-winner-per-epoch";
 
         private final Scene scene;
         private final Map<Long, Set<String>> voters = new LinkedHashMap<>();
         private final Map<Long, Map<String, @Nullable Address>> winners = new LinkedHashMap<>();
 
-        public OneWinner(Scene scene) {
+        OneWinner(Scene scene) {
             this.scene = scene;
             scene.listen(this);
         }
@@ -130,13 +126,13 @@ public final class ElectionInvariants {
      * Checks that a winner has a majority. Votes from its previous election also count, as in Redis: a candidate resets
      * its count half a second before it takes a new epoch, and late votes can arrive in between.
      */
-    public static final class Majority implements Invariant.Watch, ClusterListener {
-        public static final String NAME = "majority-elects";
+    static final class Majority implements Invariant.Watch, ClusterListener {
+        static final String NAME = "majority-elects";
 
         private final Scene scene;
         private final Map<Ballot, Set<String>> voters = new LinkedHashMap<>();
 
-        public Majority(Scene scene) {
+        Majority(Scene scene) {
             this.scene = scene;
             scene.listen(this);
         }
@@ -186,14 +182,14 @@ public final class ElectionInvariants {
         }
     }
 
-    /** See {@link io.clusterjar.check.Invariants#freshestStandsFirst}. Manual failovers are exempt. */
-    public static final class Rank implements Invariant.Watch, ClusterListener {
-        public static final String NAME = "freshest-stands-first";
+    /** See {@link Invariants#freshestStandsFirst}. Manual failovers are exempt. */
+    static final class Rank implements Invariant.Watch, ClusterListener {
+        static final String NAME = "freshest-stands-first";
 
         private final Scene scene;
         private final Map<String, Long> manualFailoverMs = new LinkedHashMap<>();
 
-        public Rank(Scene scene) {
+        Rank(Scene scene) {
             this.scene = scene;
             scene.listen(this);
         }

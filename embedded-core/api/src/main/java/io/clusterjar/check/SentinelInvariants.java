@@ -1,19 +1,15 @@
-package io.clusterjar.internal.check;
+package io.clusterjar.check;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.SentinelNode;
-import io.clusterjar.check.ClusterListener;
-import io.clusterjar.check.Invariant;
-import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.check.Scene;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
 /** Sentinel invariants. */
-public final class SentinelInvariants {
+final class SentinelInvariants {
     private SentinelInvariants() {}
 
     /** One epoch of one monitored master. */
@@ -22,12 +18,12 @@ public final class SentinelInvariants {
     /** One sentinel's vote in a term. */
     private record Ballot(String sentinel, String master, long epoch) {}
 
-    public static final class OneVote implements Invariant.Watch, ClusterListener {
-        public static final String NAME = "one-leader-vote-per-epoch";
+    static final class OneVote implements Invariant.Watch, ClusterListener {
+        static final String NAME = "one-leader-vote-per-epoch";
 
         private final Map<Ballot, String> votes = new LinkedHashMap<>();
 
-        public OneVote(Scene scene) {
+        OneVote(Scene scene) {
             scene.listen(this);
         }
 
@@ -59,12 +55,12 @@ public final class SentinelInvariants {
         }
     }
 
-    public static final class OneLeader extends ForcedFailoverWatch {
-        public static final String NAME = "one-leader-per-epoch";
+    static final class OneLeader extends ForcedFailoverWatch {
+        static final String NAME = "one-leader-per-epoch";
 
         private final Map<Term, String> leaders = new LinkedHashMap<>();
 
-        public OneLeader(Scene scene) {
+        OneLeader(Scene scene) {
             scene.listen(this);
         }
 
@@ -80,12 +76,12 @@ public final class SentinelInvariants {
         }
     }
 
-    public static final class OnePromotion extends ForcedFailoverWatch {
-        public static final String NAME = "one-promotion-per-epoch";
+    static final class OnePromotion extends ForcedFailoverWatch {
+        static final String NAME = "one-promotion-per-epoch";
 
         private final Map<Term, String> promoted = new LinkedHashMap<>();
 
-        public OnePromotion(Scene scene) {
+        OnePromotion(Scene scene) {
             scene.listen(this);
         }
 
@@ -101,8 +97,8 @@ public final class SentinelInvariants {
         }
     }
 
-    public static final class NoneSuperseded implements Invariant.Watch, ClusterListener {
-        public static final String NAME = "no-failover-is-overtaken";
+    static final class NoneSuperseded implements Invariant.Watch, ClusterListener {
+        static final String NAME = "no-failover-is-overtaken";
 
         /** A replica that a sentinel promoted, with the epoch. */
         private record Promotion(String sentinel, String address, long epoch) {
@@ -113,7 +109,7 @@ public final class SentinelInvariants {
 
         private final Map<Term, Promotion> promotions = new LinkedHashMap<>();
 
-        public NoneSuperseded(Scene scene) {
+        NoneSuperseded(Scene scene) {
             scene.listen(this);
         }
 
@@ -140,15 +136,15 @@ public final class SentinelInvariants {
         }
     }
 
-    public static final class MonotonicConfigEpochs implements Invariant.Watch, ClusterListener {
-        public static final String NAME = "configurations-never-step-back";
+    static final class MonotonicConfigEpochs implements Invariant.Watch, ClusterListener {
+        static final String NAME = "configurations-never-step-back";
 
         private record MonitoredKey(String sentinel, String master) {}
 
         private final Map<MonitoredKey, Long> epochs = new LinkedHashMap<>();
         private final Set<String> unsaved = new LinkedHashSet<>();
 
-        public MonotonicConfigEpochs(Scene scene) {
+        MonotonicConfigEpochs(Scene scene) {
             scene.listen(this);
         }
 
@@ -174,12 +170,12 @@ public final class SentinelInvariants {
         }
     }
 
-    public static final class Agreement implements Invariant.Watch {
-        public static final String NAME = "sentinels-agree-at-the-end";
+    static final class Agreement implements Invariant.Watch {
+        static final String NAME = "sentinels-agree-at-the-end";
 
         private final Scene scene;
 
-        public Agreement(Scene scene) {
+        Agreement(Scene scene) {
             this.scene = scene;
         }
 

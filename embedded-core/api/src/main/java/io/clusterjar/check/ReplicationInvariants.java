@@ -1,14 +1,11 @@
-package io.clusterjar.internal.check;
+package io.clusterjar.check;
 
-import io.clusterjar.check.Invariant;
-import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.check.Scene;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Replication invariants. */
-public final class ReplicationInvariants {
+final class ReplicationInvariants {
     /** Minimum cluster time between data comparisons for one replica. */
     private static final long COMPARE_PERIOD_MS = 1_000;
 
@@ -17,15 +14,15 @@ public final class ReplicationInvariants {
 
     private ReplicationInvariants() {}
 
-    /** See {@link io.clusterjar.check.Invariants#replicaIsAPrefix}. */
-    public static final class Prefix implements Invariant.Watch {
-        public static final String NAME = "replica-is-a-prefix";
+    /** See {@link Invariants#replicaIsAPrefix}. */
+    static final class Prefix implements Invariant.Watch {
+        static final String NAME = "replica-is-a-prefix";
 
         private final Scene scene;
         private final LiveNodeCache liveNodes;
         private final Map<String, Long> comparedMs = new LinkedHashMap<>();
 
-        public Prefix(Scene scene) {
+        Prefix(Scene scene) {
             this.scene = scene;
             this.liveNodes = new LiveNodeCache(scene);
         }
@@ -81,9 +78,9 @@ public final class ReplicationInvariants {
         }
     }
 
-    /** See {@link io.clusterjar.check.Invariants#replicaExpiresNothing}. */
-    public static final class NoExpiry implements Invariant.Watch {
-        public static final String NAME = "replica-expires-nothing";
+    /** See {@link Invariants#replicaExpiresNothing}. */
+    static final class NoExpiry implements Invariant.Watch {
+        static final String NAME = "replica-expires-nothing";
 
         private static final long NOT_A_REPLICA = -1;
 
@@ -93,7 +90,7 @@ public final class ReplicationInvariants {
         /** For each of them, the number of keys that it had expired, or {@link #NOT_A_REPLICA}. */
         private long[] expired = {};
 
-        public NoExpiry(Scene scene) {
+        NoExpiry(Scene scene) {
             this.liveNodes = new LiveNodeCache(scene);
         }
 
@@ -138,13 +135,13 @@ public final class ReplicationInvariants {
         }
     }
 
-    /** See {@link io.clusterjar.check.Invariants#replicasAreFedFirst}. */
-    public static final class ReplicatedBeforeReply implements Invariant.Watch {
-        public static final String NAME = "replicas-are-fed-first";
+    /** See {@link Invariants#replicasAreFedFirst}. */
+    static final class ReplicatedBeforeReply implements Invariant.Watch {
+        static final String NAME = "replicas-are-fed-first";
 
         private final LiveNodeCache liveNodes;
 
-        public ReplicatedBeforeReply(Scene scene) {
+        ReplicatedBeforeReply(Scene scene) {
             this.liveNodes = new LiveNodeCache(scene);
         }
 

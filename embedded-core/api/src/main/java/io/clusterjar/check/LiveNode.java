@@ -1,7 +1,6 @@
-package io.clusterjar.internal.check;
+package io.clusterjar.check;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.check.Scene;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.net.Address;
