@@ -13,7 +13,6 @@ import io.clusterjar.internal.client.RoutingClient;
 import io.clusterjar.internal.client.Transport;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.RequestClassifier;
-import io.clusterjar.internal.report.InlineState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -186,11 +185,11 @@ public final class LocalClient implements AutoCloseable {
         return switch (route.step()) {
             case TOO_MANY_REDIRECTS ->
                 throw new ClusterjarException("The command was not served after more than " + POLICY.maxRedirects()
-                        + " redirects\n" + InlineState.of(deployment));
+                        + " redirects\n" + deployment.internal().summary());
             case UNKNOWN_TARGET ->
                 throw new ClusterjarException(
                         "redirected to an address outside the deployment, which only a real client can follow: "
-                                + reply.text() + "\n" + InlineState.of(deployment));
+                                + reply.text() + "\n" + deployment.internal().summary());
             default -> reply.value();
         };
     }
@@ -250,7 +249,8 @@ public final class LocalClient implements AutoCloseable {
         List<ClusterNode> masters = deployment.masters();
         return Stream.concat(masters.stream(), deployment.nodes().stream().filter(ClusterNode::isRunning))
                 .findFirst()
-                .orElseThrow(() -> new ClusterjarException("No node is running\n" + InlineState.of(deployment)));
+                .orElseThrow(() -> new ClusterjarException(
+                        "No node is running\n" + deployment.internal().summary()));
     }
 
     /** Closes the client's connections. This method is idempotent. */

@@ -6,28 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Cluster election invariants. */
 final class ElectionInvariants {
     /** How long after its last step a manual failover may request votes regardless of rank. */
-    static final long MANUAL_FAILOVER_MS = 10_000;
+    private static final long MANUAL_FAILOVER_MS = 10_000;
 
     private ElectionInvariants() {}
-
-    /** An invariant defined by a name and a watch factory. */
-    record NamedInvariant(String name, Function<Scene, Invariant.Watch> watch) implements Invariant {
-        @Override
-        public Watch begin(Scene scene) {
-            return watch.apply(scene);
-        }
-
-        @Override
-        public String toString() {
-            return name;
-        }
-    }
 
     private record Ballot(String node, long epoch) {}
 
@@ -182,7 +168,7 @@ final class ElectionInvariants {
         }
     }
 
-    /** See {@link Invariants#freshestStandsFirst}. Manual failovers are exempt. */
+    /** See {@link Invariants#replicasRankByOffset}. Manual failovers are exempt. */
     static final class Rank implements Invariant.Watch, ClusterListener {
         static final String NAME = "freshest-stands-first";
 

@@ -4,6 +4,7 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.internal.check.LostWritesCheck;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * The built-in invariants of Redis Cluster, replication and Sentinel. Each is cheap enough to check in every run.
@@ -17,6 +18,19 @@ import java.util.Objects;
 public final class Invariants {
     private Invariants() {}
 
+    /** An invariant defined by a name and a watch factory. */
+    private record Named(String name, Function<Scene, Invariant.Watch> watch) implements Invariant {
+        @Override
+        public Watch begin(Scene scene) {
+            return watch.apply(scene);
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
     /**
      * {@return the eleven cluster and replication invariants} This excludes {@link #ofSentinels} and
      * {@link #lostWritesAreExcused}.
@@ -26,7 +40,7 @@ public final class Invariants {
                 oneVotePerEpoch(),
                 oneWinnerPerEpoch(),
                 majorityElects(),
-                freshestStandsFirst(),
+                replicasRankByOffset(),
                 oneOwnerPerEpoch(),
                 epochsNeverStepBack(),
                 minorityDoesNotServe(),
@@ -52,19 +66,17 @@ public final class Invariants {
 
     /** {@return the invariant that a sentinel votes for one leader per master and epoch, even across restarts} */
     public static Invariant oneLeaderVotePerEpoch() {
-        return new ElectionInvariants.NamedInvariant(SentinelInvariants.OneVote.NAME, SentinelInvariants.OneVote::new);
+        return new Named(SentinelInvariants.OneVote.NAME, SentinelInvariants.OneVote::new);
     }
 
     /** {@return the invariant that a failover has at most one leader per epoch} Forced failovers are exempt. */
     public static Invariant oneLeaderPerEpoch() {
-        return new ElectionInvariants.NamedInvariant(
-                SentinelInvariants.OneLeader.NAME, SentinelInvariants.OneLeader::new);
+        return new Named(SentinelInvariants.OneLeader.NAME, SentinelInvariants.OneLeader::new);
     }
 
     /** {@return the invariant that sentinels promote at most one replica per epoch} Forced failovers are exempt. */
     public static Invariant onePromotionPerEpoch() {
-        return new ElectionInvariants.NamedInvariant(
-                SentinelInvariants.OnePromotion.NAME, SentinelInvariants.OnePromotion::new);
+        return new Named(SentinelInvariants.OnePromotion.NAME, SentinelInvariants.OnePromotion::new);
     }
 
     /**
@@ -75,25 +87,22 @@ public final class Invariants {
      * master until the next failover.
      */
     public static Invariant noFailoverIsOvertaken() {
-        return new ElectionInvariants.NamedInvariant(
-                SentinelInvariants.NoneSuperseded.NAME, SentinelInvariants.NoneSuperseded::new);
+        return new Named(SentinelInvariants.NoneSuperseded.NAME, SentinelInvariants.NoneSuperseded::new);
     }
 
     /** {@return the invariant that a sentinel's configuration epoch only increases, even across restarts} */
     public static Invariant configurationsNeverStepBack() {
-        return new ElectionInvariants.NamedInvariant(
-                SentinelInvariants.MonotonicConfigEpochs.NAME, SentinelInvariants.MonotonicConfigEpochs::new);
+        return new Named(SentinelInvariants.MonotonicConfigEpochs.NAME, SentinelInvariants.MonotonicConfigEpochs::new);
     }
 
     /** {@return the invariant that all sentinels name the same master after healing, and that this node is a master} */
     public static Invariant sentinelsAgreeAtTheEnd() {
-        return new ElectionInvariants.NamedInvariant(
-                SentinelInvariants.Agreement.NAME, SentinelInvariants.Agreement::new);
+        return new Named(SentinelInvariants.Agreement.NAME, SentinelInvariants.Agreement::new);
     }
 
     /** {@return the invariant that a master votes at most once per epoch, even across restarts} */
     public static Invariant oneVotePerEpoch() {
-        return new ElectionInvariants.NamedInvariant(ElectionInvariants.OneVote.NAME, ElectionInvariants.OneVote::new);
+        return new Named(ElectionInvariants.OneVote.NAME, ElectionInvariants.OneVote::new);
     }
 
     /**
@@ -101,19 +110,33 @@ public final class Invariants {
      * may both win while a replaced master and its successor both vote.
      */
     public static Invariant oneWinnerPerEpoch() {
-        return new ElectionInvariants.NamedInvariant(
-                ElectionInvariants.OneWinner.NAME, ElectionInvariants.OneWinner::new);
+        return new Named(ElectionInvariants.OneWinner.NAME, ElectionInvariants.OneWinner::new);
     }
 
     /** {@return the invariant that an elected replica has the votes of a majority of the masters that own slots} */
     public static Invariant majorityElects() {
-        return new ElectionInvariants.NamedInvariant(
-                ElectionInvariants.Majority.NAME, ElectionInvariants.Majority::new);
+        return new Named(ElectionInvariants.Majority.NAME, ElectionInvariants.Majority::new);
     }
 
-    /** {@return the invariant that a replica ranks itself behind the replicas that it knows to have a higher offset} */
+    /**
+     * Same as {@link #replicasRankByOffset}.
+     *
+     * @return the invariant
+     * @deprecated Use {@link #replicasRankByOffset}.
+     */
+    @Deprecated(since = "0.2.0")
     public static Invariant freshestStandsFirst() {
-        return new ElectionInvariants.NamedInvariant(ElectionInvariants.Rank.NAME, ElectionInvariants.Rank::new);
+        return replicasRankByOffset();
+    }
+
+    /**
+     * {@return the invariant that a replica ranks itself behind the replicas that it knows to have a higher offset} Its
+     * name in reports is {@code freshest-stands-first}.
+     *
+     * @since 0.2.0
+     */
+    public static Invariant replicasRankByOffset() {
+        return new Named(ElectionInvariants.Rank.NAME, ElectionInvariants.Rank::new);
     }
 
     /**
@@ -121,8 +144,7 @@ public final class Invariants {
      * without an election, as by {@code CLUSTER FAILOVER TAKEOVER}, are exempt.
      */
     public static Invariant oneOwnerPerEpoch() {
-        return new ElectionInvariants.NamedInvariant(
-                OwnershipInvariants.OneOwner.NAME, OwnershipInvariants.OneOwner::new);
+        return new Named(OwnershipInvariants.OneOwner.NAME, OwnershipInvariants.OneOwner::new);
     }
 
     /**
@@ -130,16 +152,14 @@ public final class Invariants {
      * a master's {@code configEpoch} also across restarts.
      */
     public static Invariant epochsNeverStepBack() {
-        return new ElectionInvariants.NamedInvariant(
-                OwnershipInvariants.MonotonicEpochs.NAME, OwnershipInvariants.MonotonicEpochs::new);
+        return new Named(OwnershipInvariants.MonotonicEpochs.NAME, OwnershipInvariants.MonotonicEpochs::new);
     }
 
     /**
      * {@return the invariant that a master reports {@code cluster_state:fail} if it cannot reach a majority of masters}
      */
     public static Invariant minorityDoesNotServe() {
-        return new ElectionInvariants.NamedInvariant(
-                OwnershipInvariants.Minority.NAME, OwnershipInvariants.Minority::new);
+        return new Named(OwnershipInvariants.Minority.NAME, OwnershipInvariants.Minority::new);
     }
 
     /**
@@ -147,19 +167,17 @@ public final class Invariants {
      * Only nodes with the same replication ID are compared.
      */
     public static Invariant replicaIsAPrefix() {
-        return new ElectionInvariants.NamedInvariant(
-                ReplicationInvariants.Prefix.NAME, ReplicationInvariants.Prefix::new);
+        return new Named(ReplicationInvariants.Prefix.NAME, ReplicationInvariants.Prefix::new);
     }
 
     /** {@return the invariant that a replica never expires a key itself} */
     public static Invariant replicaExpiresNothing() {
-        return new ElectionInvariants.NamedInvariant(
-                ReplicationInvariants.NoExpiry.NAME, ReplicationInvariants.NoExpiry::new);
+        return new Named(ReplicationInvariants.NoExpiry.NAME, ReplicationInvariants.NoExpiry::new);
     }
 
     /** {@return the invariant that a write is sent to the replicas before it is acknowledged to the client} */
     public static Invariant replicasAreFedFirst() {
-        return new ElectionInvariants.NamedInvariant(
+        return new Named(
                 ReplicationInvariants.ReplicatedBeforeReply.NAME, ReplicationInvariants.ReplicatedBeforeReply::new);
     }
 
@@ -168,8 +186,7 @@ public final class Invariants {
      * end}
      */
     public static Invariant allAgreeAtTheEnd() {
-        return new ElectionInvariants.NamedInvariant(
-                OwnershipInvariants.Agreement.NAME, OwnershipInvariants.Agreement::new);
+        return new Named(OwnershipInvariants.Agreement.NAME, OwnershipInvariants.Agreement::new);
     }
 
     /**
@@ -185,7 +202,7 @@ public final class Invariants {
      */
     public static Invariant lostWritesAreExcused(LossContract contract) {
         Objects.requireNonNull(contract, "contract");
-        return new ElectionInvariants.NamedInvariant(LostWritesCheck.NAME, scene -> {
+        return new Named(LostWritesCheck.NAME, scene -> {
             LostWritesCheck check = new LostWritesCheck(
                     Handles.deployment(scene.deployment()), scene.history(), scene.nowMs(), contract);
             return new Invariant.Watch() {

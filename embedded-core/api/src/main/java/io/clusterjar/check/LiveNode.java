@@ -1,10 +1,11 @@
 package io.clusterjar.check;
 
-import io.clusterjar.ClusterNode;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +15,14 @@ import org.jspecify.annotations.Nullable;
 record LiveNode(String name, RedisNode node, NodeInspector inspector, boolean isRunning) {
     private static final int SHORT_ID_CHARS = 8;
 
+    static Deployment deploymentOf(Scene scene) {
+        return Handles.deployment(scene.deployment());
+    }
+
     static List<LiveNode> of(Scene scene) {
         List<LiveNode> liveNodes = new ArrayList<>();
-        for (ClusterNode clusterNode : scene.deployment().nodes()) {
-            ManagedNode managedNode = Internals.managedNode(clusterNode);
+        for (Server server : deploymentOf(scene).nodes()) {
+            ManagedNode managedNode = server.managedNode();
             if (managedNode.state() != ManagedNode.State.DOWN) {
                 liveNodes.add(from(managedNode));
             }
@@ -27,8 +32,8 @@ record LiveNode(String name, RedisNode node, NodeInspector inspector, boolean is
 
     /** Looks up one node without touching the others, so that it is safe on that node's event loop. */
     static @Nullable LiveNode findByName(Scene scene, String name) {
-        for (ClusterNode clusterNode : scene.deployment().nodes()) {
-            ManagedNode managedNode = Internals.managedNode(clusterNode);
+        for (Server server : deploymentOf(scene).nodes()) {
+            ManagedNode managedNode = server.managedNode();
             if (managedNode.name().equals(name) && managedNode.state() != ManagedNode.State.DOWN) {
                 return from(managedNode);
             }

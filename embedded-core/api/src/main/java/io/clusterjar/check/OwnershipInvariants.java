@@ -1,6 +1,5 @@
 package io.clusterjar.check;
 
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.slot.SlotSet;
@@ -182,7 +181,8 @@ final class OwnershipInvariants {
                             NAME, liveNode.name() + " and " + first.name() + " disagree about slot ownership");
                 }
                 first = first == null ? liveNode : first;
-                boolean claims = node.isMaster() && scene.deployment() instanceof EmbeddedCluster;
+                boolean claims = node.isMaster()
+                        && LiveNode.deploymentOf(scene).topology().isCluster();
                 String other = claims ? epochs.put(node.configEpoch(), liveNode.name()) : null;
                 if (other != null) {
                     throw new InvariantViolation(

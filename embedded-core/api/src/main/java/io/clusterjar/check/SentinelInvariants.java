@@ -1,8 +1,7 @@
 package io.clusterjar.check;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.SentinelNode;
+import io.clusterjar.internal.deployment.DeploymentTopology;
+import io.clusterjar.internal.deployment.Server;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -181,22 +180,19 @@ final class SentinelInvariants {
 
         @Override
         public void atEnd() {
-            if (scene.deployment() instanceof EmbeddedSentinel redis) {
-                redis.masterNames().forEach(name -> check(redis, name));
-            }
+            DeploymentTopology topology = LiveNode.deploymentOf(scene).topology();
+            topology.masterNames().forEach(name -> check(topology, name));
         }
 
-        private static void check(EmbeddedSentinel redis, String name) {
-            ClusterNode master = redis.masterNamed(name);
-            for (SentinelNode sentinel : redis.sentinels()) {
-                if (sentinel.masterNamed(name).orElse(null) != master) {
+        private static void check(DeploymentTopology topology, String name) {
+            Server master = topology.masterNamed(name);
+            for (Server sentinel : topology.sentinels()) {
+                Server reported = sentinel.sentinel().masterNamed(name).orElse(null);
+                if (reported != master) {
                     throw new InvariantViolation(
                             NAME,
-                            sentinel.name() + " reports "
-                                    + sentinel.masterNamed(name)
-                                            .map(String::valueOf)
-                                            .orElse("no node") + " as master of " + name
-                                    + ", but other sentinels report " + master);
+                            sentinel.name() + " reports " + (reported == null ? "no node" : reported) + " as master of "
+                                    + name + ", but other sentinels report " + master);
                 }
             }
             if (!master.isMaster()) {

@@ -6,6 +6,7 @@ import io.clusterjar.Timeline;
 import io.clusterjar.access.Handles;
 import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.TimelineReports;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.report.DeploymentSummary;
 import io.clusterjar.internal.report.FindingSections;
 import io.clusterjar.internal.report.InlineState;
@@ -122,18 +123,19 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
         List<String> unabridged = new ArrayList<>(before);
         List<Section> sections = new ArrayList<>();
         try {
-            List<Section> findings = FindingSections.of(Handles.deployment(deployment), message);
+            Deployment internal = Handles.deployment(deployment);
+            List<Section> findings = FindingSections.of(internal, message);
             findings.stream()
                     .filter(finding -> !message.contains(finding.heading()))
                     .forEach(sections::add);
-            List<String> notes = DeploymentSummary.notes(deployment);
-            List<Section> faults = new ArrayList<>(List.of(DeploymentSummary.faults(deployment)));
+            List<String> notes = DeploymentSummary.notes(internal);
+            List<Section> faults = new ArrayList<>(List.of(DeploymentSummary.faults(internal)));
             if (!subject.plan.isEmpty()) {
                 faults.add(0, DeploymentSummary.plan(subject.plan, subject.begunSteps));
             }
-            if (!InlineState.describes(message, deployment)) {
+            if (!InlineState.describes(message, internal)) {
                 before.addAll(notes);
-                sections.addAll(DeploymentSummary.hintsAndNodes(deployment));
+                sections.addAll(DeploymentSummary.hintsAndNodes(internal));
                 sections.add(faults.get(0));
             }
             unabridged.addAll(notes);

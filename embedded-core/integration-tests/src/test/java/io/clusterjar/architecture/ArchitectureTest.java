@@ -78,13 +78,8 @@ class ArchitectureTest {
             "InternalAccess", "Gives Internals access to package-private members");
 
     /** The packages that still depend on handles. */
-    private static final DescribedPredicate<JavaClass> UNCONVERTED = resideInAnyPackage(
-            INTERNAL,
-            INTERNAL + ".chaos",
-            INTERNAL + ".check",
-            INTERNAL + ".findings",
-            INTERNAL + ".report",
-            INTERNAL + ".simulation.plan");
+    private static final DescribedPredicate<JavaClass> UNCONVERTED =
+            resideInAnyPackage(INTERNAL, INTERNAL + ".chaos", INTERNAL + ".simulation.plan");
 
     /** For the lua module, this means that it knows nothing of Redis. */
     @Test

@@ -1,6 +1,6 @@
 /**
- * The implementation of {@link io.clusterjar.check}: the watches behind {@link io.clusterjar.check.Invariants}, the
- * analysis of lost writes, and the algorithms and data structures of the checkers.
+ * The algorithms and data structures behind the checkers of {@link io.clusterjar.check}, and the check that reads keys
+ * back to find missing writes.
  */
 @NullMarked
 package io.clusterjar.internal.check;

@@ -8,7 +8,6 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
@@ -273,7 +272,7 @@ public final class Deployment {
 
     /** Returns the nodes and faults in a few lines, for the message of an exception. */
     public String summary() {
-        return InlineState.of(Internals.handle(this));
+        return InlineState.of(this);
     }
 
     /** Adds a note to the timeline. */

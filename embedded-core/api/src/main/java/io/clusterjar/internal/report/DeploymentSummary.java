@@ -1,8 +1,6 @@
 package io.clusterjar.internal.report;
 
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.access.Handles;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.DeploymentReport;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.report.Section.Item;
@@ -20,44 +18,44 @@ public final class DeploymentSummary {
     private DeploymentSummary() {}
 
     /** Returns the seed and plan of the latest {@code chaos(..)} since the last reset, in at most one line. */
-    public static List<String> notes(RedisDeployment deployment) {
-        return Internals.chaos(deployment).reportLines();
+    public static List<String> notes(Deployment deployment) {
+        return deployment.chaos().reportLines();
     }
 
     /** Returns the version hints, the logs of dead servers and the clock offsets, if there are any, and the nodes. */
-    public static List<Section> hintsAndNodes(RedisDeployment deployment) {
+    public static List<Section> hintsAndNodes(Deployment deployment) {
         List<Section> sections = new ArrayList<>();
-        List<String> hints = DeploymentReport.versionHints(Handles.deployment(deployment));
+        List<String> hints = DeploymentReport.versionHints(deployment);
         if (!hints.isEmpty()) {
             sections.add(
                     Section.of("unsupported requests", ReportText.count(hints.size(), "unsupported request"), hints));
         }
         List<Item> logs = new ArrayList<>();
-        DeploymentReport.exits(Handles.deployment(deployment))
+        DeploymentReport.exits(deployment)
                 .forEach((name, exit) ->
                         logs.add(new Item((name + " " + exit).lines().toList(), 0)));
         if (!logs.isEmpty()) {
             sections.add(new Section("dead servers", ReportText.count(logs.size(), "dead server"), logs));
         }
-        ClockOffsets.describe(Internals.launcher(deployment))
+        ClockOffsets.describe(deployment.launcher())
                 .map(offsets -> ReportText.line("clock: " + offsets))
                 .ifPresent(line -> sections.add(new Section(line, line, List.of())));
         sections.add(nodes(deployment));
         return sections;
     }
 
-    private static Section nodes(RedisDeployment deployment) {
+    private static Section nodes(Deployment deployment) {
         Set<String> faultWords = history(deployment).entries().stream()
                 .flatMap(entry -> Arrays.stream(entry.fault().description().split("[^\\w-]+")))
                 .collect(Collectors.toSet());
-        Set<String> changed = Internals.launcher(deployment).recorder().nodesWithChangedRole();
-        return Internals.launcher(deployment).query(() -> {
-            Map<Server, String> lines = DeploymentReport.serverLines(Handles.deployment(deployment));
+        Set<String> changed = deployment.launcher().recorder().nodesWithChangedRole();
+        return deployment.launcher().query(() -> {
+            Map<Server, String> lines = DeploymentReport.serverLines(deployment);
             List<Item> items = new ArrayList<>();
             lines.forEach((server, line) -> items.add(new Item(line, priority(server, changed, faultWords))));
             long running = lines.keySet().stream().filter(Server::isRunning).count();
             String total = ReportText.count(items.size(), "node");
-            return Internals.launcher(deployment).isClosed()
+            return deployment.launcher().isClosed()
                     ? new Section("nodes (closed; final state)", total + ", closed", items)
                     : new Section("nodes", total + ", " + running + " running", items);
         });
@@ -73,7 +71,7 @@ public final class DeploymentSummary {
     }
 
     /** Returns the faults and managed failovers since the last reset. Prefers the active ones, then the latest. */
-    public static Section faults(RedisDeployment deployment) {
+    public static Section faults(Deployment deployment) {
         FaultHistory history = history(deployment);
         List<FaultHistory.Entry> entries = history.entries();
         if (entries.isEmpty()) {
@@ -112,7 +110,7 @@ public final class DeploymentSummary {
         return new Section("fault plan", "fault plan of " + ReportText.count(steps.size(), "step"), items);
     }
 
-    private static FaultHistory history(RedisDeployment deployment) {
-        return Internals.launcher(deployment).recorder().faultHistory();
+    private static FaultHistory history(Deployment deployment) {
+        return deployment.launcher().recorder().faultHistory();
     }
 }

@@ -1,7 +1,7 @@
 package io.clusterjar.internal.report;
 
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.RedisDeployment;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.report.ReportLayout.Part;
 import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
@@ -29,18 +29,18 @@ public final class InlineState {
     private InlineState() {}
 
     /** Returns the state for an exception whose message has one other line. */
-    public static String of(RedisDeployment deployment) {
+    public static String of(Deployment deployment) {
         return format(TITLE, deployment, MAX_LINES);
     }
 
     /** Returns the message of an assertion, followed by the state. */
-    public static String afterAssertion(String message, RedisDeployment deployment) {
+    public static String afterAssertion(String message, Deployment deployment) {
         int room =
                 ReportLayout.MAX_LINES - RESERVED_LINES - (int) message.lines().count();
         return message + "\n" + format(ASSERTION_TITLE, deployment, Math.min(room, MAX_LINES));
     }
 
-    private static String format(String title, RedisDeployment deployment, int maxLines) {
+    private static String format(String title, Deployment deployment, int maxLines) {
         List<Section> sections = new ArrayList<>(DeploymentSummary.hintsAndNodes(deployment));
         sections.add(DeploymentSummary.faults(deployment));
         Part part = new Part(DeploymentSummary.notes(deployment), sections, List.of());
@@ -64,7 +64,7 @@ public final class InlineState {
     }
 
     /** Returns true if the message contains the state of this deployment. */
-    public static boolean describes(String message, RedisDeployment deployment) {
+    public static boolean describes(String message, Deployment deployment) {
         return start(message) >= 0
                 && deployment.servers().stream().anyMatch(node -> message.contains(node.name() + " " + node.address()));
     }

@@ -7,6 +7,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.access.Handles;
 import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
@@ -67,7 +68,7 @@ class ProcessCrashTest {
             redis.await().until("the node is down", () -> !node.isRunning());
 
             assertThatThrownBy(() -> node.execute("PING")).hasMessageContainingAll(expected);
-            assertThat(InlineState.of(redis)).contains(expected);
+            assertThat(InlineState.of(Handles.deployment(redis))).contains(expected);
             assertThat(redis.describe()).contains(expected);
 
             node.restart();

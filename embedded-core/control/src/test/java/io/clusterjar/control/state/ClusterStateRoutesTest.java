@@ -166,6 +166,8 @@ class ClusterStateRoutesTest {
         assertThat(lost.get("count").asInt()).isEqualTo(2);
         assertThat(lost.get("writes").findValuesAsText("request")).containsExactly("SET b <i>");
         assertThat(lost.at("/writes/0/cause").asText()).isEqualTo("failover");
+        assertThat(lost.at("/writes/0/permitted").asBoolean()).isTrue();
+        assertThat(lost.at("/writes/0/explanation").asText()).endsWith("took over before it had received the write");
 
         api.session().reset();
         state = state();
