@@ -11,8 +11,12 @@ import io.clusterjar.Plane;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.control.ControlServer;
+import io.clusterjar.simulation.plan.FaultPlan;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -231,6 +235,72 @@ class RemoteCommandsTest {
         Invocation errorReply = run("exec node-1 -- GET foo");
         assertThat(errorReply.exitCode()).isEqualTo(1);
         assertThat(errorReply.out()).contains("MOVED 12182");
+    }
+
+    @Test
+    void shouldNameItsOwnArgumentsWhenTheServerRefuses() {
+        """
+        isolate node-9                           | ENDPOINT "node-9" is not one of
+        isolate `a`                              | ENDPOINT "`a`" is not one of
+        isolate node-1 --mode soft               | --mode "soft" is not one of
+        isolate node-1 --planes x                | --planes "x" is not one of
+        partition node-1 node-1                  | C,D contains node-1, which is also in A,B;
+        latency 200 node-1                       | DURATION
+        pause node-1 --for 0s                    | --for 0s must be
+        heal 99                                  | ID 99 is not an active fault
+        restart node-1 --without-data --server-version redis-7.4 | --server-version cannot be combined with --without-data
+        restart node-1 --server-version 1        | --server-version
+        reshard --to node-4 --slots 1            | --to node-4 is a replica
+        reshard --to node-1 --slots 1 --hold-at copied | --hold-at copied is a step of an atomic migration
+        reshard --to node-1 --range 9-1          | --range is invalid
+        clock speed 0                            | FACTOR 0.0 must be greater than 0
+        advance 400d                             | DURATION 400d exceeds 365d
+        await down                               | NODE is required
+        await converged node-1                   | NODE does not apply to converged, which takes --timeout, --fast-forward
+        await master-known --key k --slot 1      | --slot cannot be combined with --key
+        await master-known --master-name m       | --master-name does not apply
+        client shop --with node-9                | --with "node-9" is not one of
+        client a.b                               | CLIENT "a.b" must be
+        timeline --format html --width 90        | --width 90 requires --format text
+        chaos standard --speed 0                 | --speed 0.0 must be
+        chaos nonsense                           | PLAN is invalid
+        api POST /v1/clock/advance {}            | duration is required
+        """.lines().map(line -> line.split(" +\\| ")).forEach(row -> {
+            Invocation refused = run(row[0]);
+            assertThat(refused.exitCode()).as(row[0]).isNotZero();
+            assertThat(refused.err()).as(row[0]).startsWith("clusterjar: " + row[1]);
+        });
+        cluster.node("node-1").crash();
+        assertThat(run("failover node-4").fails(1)).endsWith("use --force\n");
+    }
+
+    @Test
+    void shouldStartShowAndStopAPlanWhenItsFileIsSavedInAnyEncoding() throws IOException {
+        cluster.clock().freeze();
+        assertThat(run("chaos").fails(1)).contains("No plan has been started");
+        Path file = home.resolve("outage.plan");
+        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+            for (String mark : List.of("", "\ufeff")) {
+                String plan = mark + "# caf\u00e9\r\n@1000+5000 pause node-4\r\n\r\n@2000+5000 pause node-5\r\n";
+                Files.writeString(file, plan, Charset.forName(charset));
+
+                assertThat(run("chaos", "--file", file.toString()).succeeds()).startsWith("Started chaos: ");
+                cluster.clock().advance(Duration.ofSeconds(1));
+                assertThat(cluster.node("node-4").state()).isEqualTo(NodeState.PAUSED);
+                assertThat(FaultPlan.parse(run("chaos").succeeds()))
+                        .isEqualTo(cluster.chaos().plan());
+                assertThat(run("chaos standard").fails(1)).contains("Another plan is running");
+
+                run("chaos --stop").succeeds();
+                assertThat(cluster.activeFaults())
+                        .extracting(ActiveFault::kind)
+                        .containsExactly(ActiveFault.Kind.FREEZE);
+            }
+        }
+        assertThat(run("chaos").succeeds()).startsWith("# Ended");
+        assertThat(run("chaos --stop").fails(1)).contains("No plan is running");
+        Files.writeString(file, "# nothing\n");
+        assertThat(run("chaos", "--file", file.toString()).fails(2)).contains("--file " + file + " has no step");
     }
 
     @Test

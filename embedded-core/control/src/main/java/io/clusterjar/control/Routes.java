@@ -3,6 +3,7 @@ package io.clusterjar.control;
 import io.clusterjar.control.client.ClientRoutes;
 import io.clusterjar.control.demo.DemoRoutes;
 import io.clusterjar.control.export.ExportRoutes;
+import io.clusterjar.control.fault.ChaosRoutes;
 import io.clusterjar.control.fault.FaultRoutes;
 import io.clusterjar.control.http.OpenApi;
 import io.clusterjar.control.http.Route;
@@ -19,6 +20,7 @@ final class Routes {
         return Stream.of(
                         StateRoutes.routes(),
                         FaultRoutes.routes(),
+                        ChaosRoutes.routes(),
                         OperationRoutes.routes(),
                         ClientRoutes.routes(),
                         ExportRoutes.routes(),

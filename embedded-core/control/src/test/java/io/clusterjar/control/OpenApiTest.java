@@ -55,6 +55,9 @@ class OpenApiTest {
             PUT /v1/clock {"frozen":true}
             POST /v1/clock/advance {"duration":"1s"}
             GET /v1/clock
+            POST /v1/chaos {"text":"standard"}
+            GET /v1/chaos
+            DELETE /v1/chaos
             DELETE /v1/faults
             GET /v1/events?cursor=0&follow=false
             GET /v1/timeline

@@ -182,6 +182,7 @@ final class RequestGenerator {
                         List.of("PING", "SET k v", "GET", "HELLO 3", "QUIT", "MULTI", "CLUSTER SHARDS", "SET \"k");
                     case "version" -> List.of("redis-7.2", "redis-8.8", "valkey-9.1");
                     case "ranges" -> List.of("5", "100-200", "9-1");
+                    case "text" -> List.of("standard", "@1+5 pause node-1", "pause node-1", "crash master(k)");
                     case "masterName" -> List.of("mymaster");
                     case "offset" -> List.of("5s", "-5s", "-3650d");
                     case "error" -> List.of("LOADING", "ERR injected");

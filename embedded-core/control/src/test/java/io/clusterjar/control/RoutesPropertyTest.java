@@ -46,7 +46,7 @@ class RoutesPropertyTest {
 
     /** These can wait too, but are not declared as slow: they must work when the limit on waits is reached. */
     private static final Set<String> RECOVERY_ROUTES =
-            Set.of("DELETE /v1/faults", "DELETE /v1/faults/{id}", "POST /v1/reset");
+            Set.of("DELETE /v1/faults", "DELETE /v1/faults/{id}", "DELETE /v1/chaos", "POST /v1/reset");
 
     enum Kind {
         CLUSTER,

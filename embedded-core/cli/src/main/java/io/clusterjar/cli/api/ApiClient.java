@@ -134,23 +134,27 @@ public final class ApiClient {
         }
         int status = connection.getResponseCode();
         if (status / 100 != 2) {
-            throw new ApiException(status, errorMessage(status, connection));
+            throw error(status, connection);
         }
         return connection.getInputStream();
     }
 
-    private String errorMessage(int status, HttpURLConnection connection) {
+    private ApiException error(int status, HttpURLConnection connection) {
         if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
-            return origin() + " rejected the token; check --token and CLUSTERJAR_TOKEN."
-                    + " 'clusterjar up --json' prints the token";
+            String hint =
+                    " rejected the token; check --token and CLUSTERJAR_TOKEN. 'clusterjar up --json' prints the token";
+            return new ApiException(status, origin() + hint, "");
         }
         String foreign = origin() + " answered with HTTP status " + status + "; is it a clusterjar control API?";
         try (InputStream body = connection.getErrorStream()) {
-            return body == null
-                    ? foreign
-                    : Json.parse(read(body)).path("error").path("message").asText(foreign);
+            JsonNode error =
+                    body == null ? Json.object() : Json.parse(read(body)).path("error");
+            return new ApiException(
+                    status,
+                    error.path("message").asText(foreign),
+                    error.path("field").asText());
         } catch (IOException notJson) {
-            return foreign;
+            return new ApiException(status, foreign, "");
         }
     }
 

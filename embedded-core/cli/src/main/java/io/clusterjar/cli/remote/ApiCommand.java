@@ -1,6 +1,7 @@
 package io.clusterjar.cli.remote;
 
 import io.clusterjar.cli.api.ApiClient;
+import io.clusterjar.cli.api.ApiException;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.Text;
@@ -55,6 +56,11 @@ final class ApiCommand extends RemoteCommand {
             context.out().println(Text.lines(response.startsWith("{") ? Text.json(response) : response));
         }
         return ExitCode.OK;
+    }
+
+    @Override
+    ApiException inOwnTerms(ApiException error) {
+        return error; // the user wrote the fields
     }
 
     private String verb() {

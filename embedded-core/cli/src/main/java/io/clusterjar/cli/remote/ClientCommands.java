@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that act as clients of the deployment. */
+@SuppressWarnings("UnusedVariable") // body() reads the annotated fields
 final class ClientCommands {
     private ClientCommands() {}
 
@@ -24,10 +25,10 @@ final class ClientCommands {
                 index = "0",
                 paramLabel = "CLIENT",
                 description = "The name of the client. It is created if it is new.")
-        String client = "";
+        String name = "";
 
         String path() {
-            return "/v1/clients/" + ApiClient.encode(client);
+            return "/v1/clients/" + ApiClient.encode(name);
         }
 
         @Override
@@ -35,7 +36,7 @@ final class ClientCommands {
             super.print(response, out);
             if (response.path("created").asBoolean()) {
                 List<String> others = Json.strings(response.path("otherClients"));
-                out.println(Text.line("Created the new client " + client
+                out.println(Text.line("Created the new client " + name
                         + (others.isEmpty() ? "" : "; the other clients are " + String.join(", ", others))));
             }
         }
@@ -59,24 +60,19 @@ final class ClientCommands {
                 names = "--with",
                 paramLabel = "NODE",
                 description = "Place the client on this node's side of every partition.")
-        private @Nullable String with;
+        private @Nullable String placeWith;
 
         @Option(names = "--delete", description = "Delete the client: stop its writes and close its connections.")
         private boolean delete;
 
         @Override
         void validate() {
-            require(with == null || !delete, "--delete takes no --with");
+            require(placeWith == null || !delete, "--delete takes no --with");
         }
 
         @Override
         JsonNode request(ApiClient api) {
-            if (delete) {
-                return api.delete(path());
-            }
-            ObjectNode body = Json.object();
-            putIfGiven(body, "placeWith", with);
-            return api.put(path(), body);
+            return delete ? api.delete(path()) : api.put(path(), body("name"));
         }
 
         @Override
@@ -139,12 +135,8 @@ final class ClientCommands {
             if (stop) {
                 return api.delete(path() + "/writer");
             }
-            ObjectNode body = Json.object();
-            putIfGiven(body, "key", key);
-            putIfGiven(body, "interval", interval);
-            return count == null
-                    ? api.put(path() + "/writer", body)
-                    : api.post(path() + "/writes", body.put("count", count));
+            ObjectNode body = body("name", "start");
+            return count == null ? api.put(path() + "/writer", body) : api.post(path() + "/writes", body);
         }
 
         @Override
@@ -152,7 +144,7 @@ final class ClientCommands {
             if (count == null) {
                 return super.summary(response);
             }
-            return client + ": " + response.path("acknowledged").asLong() + " acknowledged, "
+            return name + ": " + response.path("acknowledged").asLong() + " acknowledged, "
                     + response.path("refused").asLong() + " refused, "
                     + response.path("unknown").asLong() + " unknown"
                     + (response.hasNonNull("lastError")
@@ -201,11 +193,7 @@ final class ClientCommands {
 
         @Override
         JsonNode request(ApiClient api) {
-            ObjectNode body = Json.object();
-            putIfGiven(body, "args", args);
-            putIfGiven(body, "line", line);
-            putIfGiven(body, "followRedirects", followRedirects);
-            return api.post(NodeCommands.nodePath(node, "commands"), body);
+            return api.post(NodeCommands.nodePath(node, "commands"), body("node"));
         }
 
         @Override

@@ -10,19 +10,52 @@ import io.clusterjar.cli.support.Text;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that inject and remove faults. */
+@SuppressWarnings("UnusedVariable") // body() reads the annotated fields
 final class FaultCommands {
     private FaultCommands() {}
 
     private static final String FAULTS = "/v1/faults";
     private static final String MODES =
             "blackhole: drop packets (default); hold: buffer them; reset: reset connections.";
+
+    /** A short form of {@code inject} for one kind of fault, which has the name of the command. */
+    private abstract static class ShortForm extends JsonCommand {
+        @Override
+        JsonNode request(ApiClient api) {
+            ObjectNode body =
+                    body().put("kind", getClass().getAnnotation(Command.class).name());
+            for (String group : List.of("a", "b")) {
+                if (body.has(group)) {
+                    JsonNode words = body.get(group);
+                    String names = words.isArray() ? String.join(",", Json.strings(words)) : words.asText();
+                    // Empty names are kept, so that a typo cannot widen a fault to all links.
+                    body.set(group, Json.array(List.of(names.split(",", -1))));
+                }
+            }
+            return api.post(FAULTS, body);
+        }
+    }
+
+    /** The options that restrict a network fault to some of the traffic. */
+    private abstract static class NetworkShortForm extends ShortForm {
+        @Option(names = "--one-way", order = 10, description = "Affect only the traffic that the first endpoints send.")
+        private boolean oneWay;
+
+        @Option(
+                names = "--planes",
+                paramLabel = "PLANE",
+                split = ",",
+                order = 11,
+                description = "Affect only this traffic: client, bus or replication (default: all).")
+        private List<String> planes = new ArrayList<>();
+    }
 
     @Command(
             name = "partition",
@@ -36,7 +69,7 @@ final class FaultCommands {
                 "  clusterjar partition \"node-1,node-4\" \"node-2,node-3,node-5,node-6\"",
                 "  clusterjar partition node-1 node-4 --planes replication"
             })
-    static final class Partition extends JsonCommand {
+    static final class Partition extends NetworkShortForm {
         @Parameters(index = "0", paramLabel = "A,B", description = "The nodes and clients on one side.")
         private String a = "";
 
@@ -45,38 +78,18 @@ final class FaultCommands {
 
         @Option(names = "--mode", paramLabel = "MODE", description = MODES)
         private @Nullable String mode;
-
-        @Mixin
-        private LinkOptions links = new LinkOptions();
-
-        @Override
-        JsonNode request(ApiClient api) {
-            ObjectNode body = links.fault("partition", endpoints(a), endpoints(b));
-            putIfGiven(body, "mode", mode);
-            return api.post(FAULTS, body);
-        }
     }
 
     @Command(
             name = "isolate",
             description = {"Cut off nodes and clients from all others.", "They still reach each other."},
             footer = {"", "Examples:", "  clusterjar isolate node-1", "  clusterjar isolate node-1 shop"})
-    static final class Isolate extends JsonCommand {
+    static final class Isolate extends NetworkShortForm {
         @Parameters(arity = "1..*", paramLabel = "ENDPOINT", description = "A node or client.")
-        private List<String> names = new ArrayList<>();
+        private List<String> a = new ArrayList<>();
 
         @Option(names = "--mode", paramLabel = "MODE", description = MODES)
         private @Nullable String mode;
-
-        @Mixin
-        private LinkOptions links = new LinkOptions();
-
-        @Override
-        JsonNode request(ApiClient api) {
-            ObjectNode body = links.fault("isolate", endpoints(String.join(",", names)), List.of());
-            putIfGiven(body, "mode", mode);
-            return api.post(FAULTS, body);
-        }
     }
 
     @Command(
@@ -88,7 +101,7 @@ final class FaultCommands {
                 "  clusterjar latency 200ms node-1",
                 "  clusterjar latency 50ms node-1 node-4 --jitter 10ms"
             })
-    static final class Latency extends JsonCommand {
+    static final class Latency extends NetworkShortForm {
         @Parameters(index = "0", paramLabel = "DURATION", description = "The delay in each direction.")
         private String latency = "";
 
@@ -104,24 +117,13 @@ final class FaultCommands {
 
         @Option(names = "--jitter", paramLabel = "DURATION", description = "Vary the delay by up to this much.")
         private @Nullable String jitter;
-
-        @Mixin
-        private LinkOptions links = new LinkOptions();
-
-        @Override
-        JsonNode request(ApiClient api) {
-            ObjectNode body = links.fault("latency", endpoints(a), b == null ? List.of() : endpoints(b))
-                    .put("latency", latency);
-            putIfGiven(body, "jitter", jitter);
-            return api.post(FAULTS, body);
-        }
     }
 
     @Command(
             name = "crash",
             description = {"Crash a node, like kill -9.", "'restart' or 'heal' starts it again."},
             footer = {"", "Examples:", "  clusterjar crash node-1", "  clusterjar crash node-1 --power-loss"})
-    static final class Crash extends JsonCommand {
+    static final class Crash extends ShortForm {
         @Parameters(index = "0", paramLabel = "NODE", description = "The name, ID or address of a node.")
         private String node = "";
 
@@ -129,32 +131,18 @@ final class FaultCommands {
                 names = "--power-loss",
                 description = "Simulate a power loss: data that was not synced is lost, and peers get no reset.")
         private boolean powerLoss;
-
-        @Override
-        JsonNode request(ApiClient api) {
-            ObjectNode body = Json.object().put("kind", "crash").put("node", node);
-            putIfGiven(body, "powerLoss", powerLoss);
-            return api.post(FAULTS, body);
-        }
     }
 
     @Command(
             name = "pause",
             description = {"Pause a node, like kill -STOP.", "'resume' or 'heal' continues it."},
             footer = {"", "Examples:", "  clusterjar pause node-1", "  clusterjar pause node-1 --for 20s"})
-    static final class Pause extends JsonCommand {
+    static final class Pause extends ShortForm {
         @Parameters(index = "0", paramLabel = "NODE", description = "The name, ID or address of a node.")
         private String node = "";
 
         @Option(names = "--for", paramLabel = "DURATION", description = "Resume after this much cluster time.")
         private @Nullable String duration;
-
-        @Override
-        JsonNode request(ApiClient api) {
-            ObjectNode body = Json.object().put("kind", "pause").put("node", node);
-            putIfGiven(body, "duration", duration);
-            return api.post(FAULTS, body);
-        }
     }
 
     @Command(
@@ -182,6 +170,11 @@ final class FaultCommands {
                 return api.delete(FAULTS);
             }
             return target.matches("[0-9]+") ? api.delete(FAULTS + "/" + target) : healNamed(api, target);
+        }
+
+        @Override
+        Map<String, String> otherNames() {
+            return Map.of("id", "ID");
         }
 
         private static JsonNode healNamed(ApiClient api, String name) {
@@ -241,10 +234,5 @@ final class FaultCommands {
                     fault.path("description").asText());
         }
         table.print(out);
-    }
-
-    /** Splits a comma-separated list. Empty names are kept, so that a typo cannot widen a fault to all links. */
-    private static List<String> endpoints(String names) {
-        return List.of(names.split(",", -1));
     }
 }

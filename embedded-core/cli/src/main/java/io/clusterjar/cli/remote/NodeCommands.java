@@ -7,6 +7,7 @@ import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that operate nodes and move roles or slots. */
+@SuppressWarnings("UnusedVariable") // body() reads the annotated fields
 final class NodeCommands {
     private NodeCommands() {}
 
@@ -53,10 +55,7 @@ final class NodeCommands {
 
         @Override
         JsonNode request(ApiClient api) {
-            ObjectNode body = Json.object();
-            putIfGiven(body, "withoutData", withoutData);
-            putIfGiven(body, "version", version);
-            return api.post(nodePath(node, "restart"), body);
+            return api.post(nodePath(node, "restart"), body("node"));
         }
     }
 
@@ -98,10 +97,13 @@ final class NodeCommands {
 
         @Override
         JsonNode request(ApiClient api) {
-            ObjectNode body = Json.object();
-            putIfGiven(body, "node", node);
-            putIfGiven(body, "mode", force ? "force" : takeover ? "takeover" : null);
-            return api.post("/v1/failover", body);
+            ObjectNode body = body("force", "takeover");
+            return api.post("/v1/failover", force || takeover ? body.put("mode", force ? "force" : "takeover") : body);
+        }
+
+        @Override
+        Map<String, String> otherNames() {
+            return Map.of("mode=force", "--force", "mode=takeover", "--takeover");
         }
     }
 
@@ -167,11 +169,7 @@ final class NodeCommands {
 
         @Override
         JsonNode request(ApiClient api) {
-            ObjectNode body = Json.object().put("to", to);
-            if (slots != null) {
-                body.put("slots", slots);
-            }
-            putIfGiven(body, "key", key);
+            ObjectNode body = body("ranges");
             for (String range : ranges) {
                 String[] bounds = range.split("-", 2);
                 body.withArrayProperty("ranges")
@@ -179,9 +177,7 @@ final class NodeCommands {
                         .add(Integer.parseInt(bounds[0]))
                         .add(Integer.parseInt(bounds[bounds.length - 1]));
             }
-            putIfGiven(body, "from", from);
-            putIfGiven(body, "holdAt", holdAt);
-            putIfGiven(body, "atomic", atomic);
+
             return api.post("/v1/reshard", body);
         }
 

@@ -18,8 +18,9 @@ public final class RemoteCommands {
     public static CommandSpec create(String name, Context context) {
         requireNonNull(context, "context");
         RemoteCommand command = create(requireNonNull(name, "name"));
-        Callable<Integer> call = () -> command.run(context);
+
         CommandSpec annotated = CommandSpec.forAnnotatedObject(command);
+        Callable<Integer> call = () -> command.run(annotated, context);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(call).addMixin(name, annotated);
         spec.parser().allowOptionsAsOptionParameters(true); // a key may look like an option
         return spec;
@@ -34,6 +35,7 @@ public final class RemoteCommands {
             case "latency" -> new FaultCommands.Latency();
             case "crash" -> new FaultCommands.Crash();
             case "pause" -> new FaultCommands.Pause();
+            case "chaos" -> new ChaosCommand();
             case "heal" -> new FaultCommands.Heal();
             case "faults" -> new FaultCommands.Faults();
             case "stop" -> new NodeCommands.Stop();

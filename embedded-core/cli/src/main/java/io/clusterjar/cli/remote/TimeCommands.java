@@ -1,7 +1,6 @@
 package io.clusterjar.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.ApiClient;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Text;
@@ -12,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that control the clock and wait for conditions. */
+@SuppressWarnings("UnusedVariable") // body() reads the annotated fields
 final class TimeCommands {
     private TimeCommands() {}
 
@@ -29,7 +29,7 @@ final class TimeCommands {
                 arity = "0..1",
                 paramLabel = "FACTOR",
                 description = "For speed: cluster time per real time. 1 is normal.")
-        private @Nullable Double factor;
+        private @Nullable Double speed;
 
         @Override
         void validate() {
@@ -37,9 +37,9 @@ final class TimeCommands {
                     operation == null || List.of("freeze", "unfreeze", "speed").contains(operation),
                     "clock has no operation '" + operation + "'; use freeze, unfreeze or speed");
             if ("speed".equals(operation)) {
-                require(factor != null && Double.isFinite(factor), "clock speed requires a factor, such as 10");
+                require(speed != null && Double.isFinite(speed), "clock speed requires a factor, such as 10");
             } else {
-                require(factor == null, "clock " + operation + " takes no factor");
+                require(speed == null, "clock " + operation + " takes no factor");
             }
         }
 
@@ -50,9 +50,7 @@ final class TimeCommands {
             }
             return api.put(
                     "/v1/clock",
-                    factor != null
-                            ? Json.object().put("speed", factor)
-                            : Json.object().put("frozen", operation.equals("freeze")));
+                    speed != null ? body("operation") : Json.object().put("frozen", operation.equals("freeze")));
         }
 
         @Override
@@ -75,7 +73,7 @@ final class TimeCommands {
 
         @Override
         JsonNode request(ApiClient api) {
-            return api.post("/v1/clock/advance", Json.object().put("duration", duration));
+            return api.post("/v1/clock/advance", body());
         }
     }
 
@@ -140,17 +138,7 @@ final class TimeCommands {
 
         @Override
         JsonNode request(ApiClient api) {
-            ObjectNode body = Json.object().put("condition", condition);
-            putIfGiven(body, "node", node);
-            putIfGiven(body, "other", other);
-            putIfGiven(body, "key", key);
-            if (slot != null) {
-                body.put("slot", slot);
-            }
-            putIfGiven(body, "masterName", masterName);
-            putIfGiven(body, "timeout", timeout);
-            putIfGiven(body, "fastForward", fastForward);
-            return api.post("/v1/await", body);
+            return api.post("/v1/await", body());
         }
 
         @Override

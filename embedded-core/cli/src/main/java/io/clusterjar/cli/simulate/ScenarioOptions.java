@@ -3,17 +3,13 @@ package io.clusterjar.cli.simulate;
 import io.clusterjar.DeploymentSpec;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.check.Invariants;
+import io.clusterjar.cli.support.PlanFile;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /** The options that describe each run: its faults, workload and checks. */
 final class ScenarioOptions {
-    static final int MAX_PLAN_FILE_BYTES = 1 << 20;
+
     static final int MAX_CLIENTS = 100;
     private static final int DEFAULT_CLIENTS = 3;
 
@@ -147,30 +143,11 @@ final class ScenarioOptions {
             if (faults != null) {
                 throw new UsageException("--faults cannot be combined with --faults-file");
             }
-            return FaultSource.parse(read(faultsFile));
+            return FaultSource.parse(PlanFile.read("--faults-file", faultsFile));
         }
         if (faults == null) {
             return FaultMix.standard();
         }
         return faults.equals("none") ? FaultPlan.NONE : FaultSource.parse(faults);
-    }
-
-    /** Returns the file's text without a byte order mark and comment lines, which a mix does not allow. */
-    private static String read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_PLAN_FILE_BYTES + 1);
-            if (bytes.length > MAX_PLAN_FILE_BYTES) {
-                throw new UsageException("--faults-file=" + file + " is larger than " + MAX_PLAN_FILE_BYTES + " bytes");
-            }
-            return new String(bytes, StandardCharsets.UTF_8)
-                    .replaceFirst("^\uFEFF", "")
-                    .lines()
-                    .filter(line -> !line.strip().startsWith("#"))
-                    .collect(Collectors.joining("\n"));
-        } catch (NoSuchFileException e) {
-            throw new UsageException("--faults-file=" + file + " does not exist");
-        } catch (IOException e) {
-            throw new UsageException("--faults-file=" + file + " cannot be read: " + e);
-        }
     }
 }

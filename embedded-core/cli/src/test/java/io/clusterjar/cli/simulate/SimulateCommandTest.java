@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.Main;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.PlanFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -180,7 +181,7 @@ class SimulateCommandTest {
 
     @Test
     void shouldRefuseAPlanFileWhenItExceedsTheLimit() throws IOException {
-        Path plan = Files.write(directory.resolve("plan"), new byte[ScenarioOptions.MAX_PLAN_FILE_BYTES + 1]);
+        Path plan = Files.write(directory.resolve("plan"), new byte[PlanFile.MAX_BYTES + 1]);
 
         Result result = simulate("--faults-file", plan.toString());
 

@@ -42,7 +42,7 @@ public record Shard(By by, Object value, boolean implied) {
             return Optional.of(new Shard(By.NAME, checkMasterName(topology, masterName), false));
         }
         if ((key != null || slot != null) && !topology.masterNames().isEmpty()) {
-            throw Fields.notApplicable(key != null ? "key" : "slot", "a Sentinel deployment; use masterName");
+            throw Fields.notApplicable(key != null ? "key" : "slot", "a Sentinel deployment; use `masterName`");
         }
         if (key != null) {
             return Optional.of(new Shard(By.KEY, Fields.text("key", key), false));
@@ -67,7 +67,7 @@ public record Shard(By by, Object value, boolean implied) {
                         .orElseThrow(() -> new ApiException(
                                 400,
                                 "missing-field",
-                                "key or slot is required, unless node belongs to a shard with slots",
+                                "key or `slot` is required, unless `node` belongs to a shard with slots",
                                 "key"));
         return new Shard(By.SLOT, slot, true);
     }

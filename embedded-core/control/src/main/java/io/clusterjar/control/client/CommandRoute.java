@@ -81,7 +81,7 @@ final class CommandRoute {
                     .toList();
         }
         if (body.args() != null) {
-            throw ApiException.invalid("line", "Give either args or line, not both");
+            throw ApiException.invalid("line", "line cannot be combined with `args`");
         }
         try {
             return RedisCli.split(body.line());

@@ -225,7 +225,7 @@ public final class FaultRoutes {
         return FaultView.listed(request.session().deployment())
                 .filter(fault -> fault.id() == id)
                 .findFirst()
-                .orElseThrow(() -> new ApiException(404, "not-found", "No active fault has id=" + id, "id"));
+                .orElseThrow(() -> new ApiException(404, "not-found", "id=" + id + " is not an active fault", "id"));
     }
 
     private static ApiException wrongKind(ActiveFault fault, String expected) {

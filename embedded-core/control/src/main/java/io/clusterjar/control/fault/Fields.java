@@ -20,6 +20,9 @@ public final class Fields {
     /** The number of elements of a list. */
     public static final int MAX_ELEMENTS = 1024;
 
+    /** The highest speed of the clock. */
+    public static final int MAX_SPEED = 10_000;
+
     private Fields() {}
 
     /** Returns the names of the fields of a request record that are not null. */
@@ -39,9 +42,14 @@ public final class Fields {
     public static void allowOnly(Object request, String selector, Enum<?> variant, List<String> allowed) {
         for (String field : present(request)) {
             if (!field.equals(selector) && !allowed.contains(field)) {
-                throw notApplicable(field, selector + "=" + Json.name(variant) + ", which takes " + allowed);
+                throw notApplicable(field, Json.name(variant) + ", which takes " + mention(allowed));
             }
         }
+    }
+
+    /** Returns the names of fields as a message mentions them after its start. */
+    static String mention(List<String> fields) {
+        return fields.isEmpty() ? "no other field" : "`" + String.join("`, `", fields) + "`";
     }
 
     /** Returns the 400 error for a field that has no meaning in this request. */
@@ -55,7 +63,8 @@ public final class Fields {
                 present(request).stream().filter(alternatives::contains).toList();
         if (given.size() > 1) {
             String field = prefix + given.get(1);
-            throw ApiException.invalid(field, field + " cannot be combined with " + prefix + given.get(0));
+            throw ApiException.invalid(
+                    field, field + " cannot be combined with " + mention(List.of(prefix + given.get(0))));
         }
         return given.stream().findFirst();
     }
@@ -67,9 +76,13 @@ public final class Fields {
 
     /** Returns a text of at most {@link #MAX_TEXT_CHARS} characters. */
     public static String text(String field, String value) {
-        if (value.length() > MAX_TEXT_CHARS) {
+        return text(field, value, MAX_TEXT_CHARS);
+    }
+
+    static String text(String field, String value, int maxChars) {
+        if (value.length() > maxChars) {
             throw ApiException.invalid(
-                    field, field + " has " + value.length() + " characters; the limit is " + MAX_TEXT_CHARS);
+                    field, field + " has " + value.length() + " characters; the limit is " + maxChars);
         }
         return value;
     }
@@ -128,7 +141,7 @@ public final class Fields {
         } catch (IllegalArgumentException e) {
             String message = String.valueOf(e.getMessage());
             throw ApiException.invalid(
-                    field, message.startsWith(field + "=") ? message : "Invalid " + field + ": " + message);
+                    field, message.startsWith(field + "=") ? message : field + " is invalid: " + message);
         }
     }
 }

@@ -46,7 +46,7 @@ record LinkSelection(
         for (Endpoint endpoint : second) {
             if (first.contains(endpoint)) {
                 throw ApiException.invalid(
-                        "b", "b contains " + endpoint.name() + ", which is also in a; the groups must not overlap");
+                        "b", "b contains " + endpoint.name() + ", which is also in `a`; the groups must not overlap");
             }
         }
         return second;
@@ -56,7 +56,7 @@ record LinkSelection(
         Expression<Network.Link> links = between(session);
         if (Fields.isTrue(oneWay)) {
             if (a == null && b == null) {
-                throw Fields.notApplicable("oneWay", "all links; select a direction with a and b");
+                throw Fields.notApplicable("oneWay", "all links; select a direction with `a` and `b`");
             }
             links = links.call(Network.Link::oneWay, "oneWay");
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Routes that read, freeze, accelerate and advance the cluster clock. */
 final class ClockRoutes {
-    static final int MAX_SPEED = 10_000;
+
     static final Duration MAX_ADVANCE = Duration.ofDays(365);
 
     /** The real time after which an advance stops. Its cost grows with the number of nodes and events. */
@@ -67,9 +67,9 @@ final class ClockRoutes {
 
     private static ClockResult change(Session session, ClockChange body) {
         if (body.frozen() == null && body.speed() == null) {
-            throw new ApiException(400, "missing-field", "frozen or speed is required", "frozen");
+            throw new ApiException(400, "missing-field", "frozen or `speed` is required", "frozen");
         }
-        Double speed = body.speed() == null ? null : Fields.factor("speed", body.speed(), MAX_SPEED);
+        Double speed = body.speed() == null ? null : Fields.factor("speed", body.speed(), Fields.MAX_SPEED);
         ClusterClock clock = session.deployment().clock();
         if (Fields.isTrue(body.frozen())) {
             clock.freeze();
@@ -96,7 +96,7 @@ final class ClockRoutes {
             throw new ApiException(
                     409,
                     "timeout",
-                    "The clock advanced by only " + Durations.cli(passed) + " of duration=" + Durations.cli(duration)
+                    "The clock advanced by only " + Durations.cli(passed) + " of " + Durations.cli(duration)
                             + " within the limit of " + Durations.cli(maxRealTime) + " of real time",
                     "duration");
         }

@@ -70,13 +70,13 @@ final class ManualFailover {
             requireRunningMaster();
             execute(replica, "CLUSTER", "FAILOVER");
             awaitSwap("It needs a link to its master and the votes of a majority of masters, which it cannot request"
-                    + " again for up to four node timeouts after an election. mode=takeover needs neither.");
+                    + " again for up to four node timeouts after an election. `mode=takeover` needs neither.");
         } else {
             execute(replica, "CLUSTER", "FAILOVER", mode.name());
             await(
                     replica::isMaster,
                     "It needs the votes of a majority of masters, which it cannot request again for up"
-                            + " to four node timeouts after an election. mode=takeover needs no votes.");
+                            + " to four node timeouts after an election. `mode=takeover` needs no votes.");
             statements.add(Wait.until(WaitCondition.MASTER, replica).java());
         }
         return replica;
@@ -124,7 +124,7 @@ final class ManualFailover {
                         Address.PORT,
                         "TIMEOUT",
                         Long.toString(CATCH_UP_TIMEOUT.toMillis()));
-                awaitSwap("It needs a link to its master to catch up. mode=force does not.");
+                awaitSwap("It needs a link to its master to catch up. `mode=force` does not.");
             }
             case FORCE -> {
                 execute(replica, "REPLICAOF", "NO", "ONE");
@@ -132,7 +132,7 @@ final class ManualFailover {
                     followers.add(old);
                 }
             }
-            case TAKEOVER -> throw ApiException.unsupported("mode=takeover requires a cluster; use mode=force");
+            case TAKEOVER -> throw ApiException.unsupported("`mode=takeover` requires a cluster; use `mode=force`");
         }
         followers.forEach(follower -> execute(follower, "REPLICAOF", Address.HOST, Address.PORT));
         return replica;
@@ -193,14 +193,14 @@ final class ManualFailover {
 
     private void requireDefaultMode(String deploymentKind) {
         if (mode != FailoverRoutes.Mode.DEFAULT) {
-            throw ApiException.unsupported("mode=" + Json.name(mode) + " is not supported by " + deploymentKind);
+            throw ApiException.unsupported("`mode=" + Json.name(mode) + "` is not supported by " + deploymentKind);
         }
     }
 
     private void requireRunningMaster() {
         if (!old.isRunning()) {
             throw ApiException.conflict(
-                    "The master " + old.name() + " is " + Json.name(old.state()) + "; use mode=force");
+                    "The master " + old.name() + " is " + Json.name(old.state()) + "; use `mode=force`");
         }
     }
 

@@ -104,7 +104,7 @@ final class NodeRoutes {
         ServerNode node = node(request);
         boolean withoutData = Fields.isTrue(body.withoutData());
         if (withoutData && body.version() != null) {
-            throw ApiException.invalid("version", "version cannot be combined with withoutData");
+            throw ApiException.invalid("version", "version cannot be combined with `withoutData`");
         }
         ServerVersion version = body.version() == null ? null : version(body.version());
         if (version != null) {

@@ -122,7 +122,8 @@ final class ReshardRoutes {
     private static ReshardResult reshard(Session session, ReshardRequest body) {
         EmbeddedCluster cluster = session.cluster("Resharding");
         String selector = Fields.atMostOne(body, "", List.of("slots", "key", "ranges"))
-                .orElseThrow(() -> new ApiException(400, "missing-field", "slots, key or ranges is required", "slots"));
+                .orElseThrow(
+                        () -> new ApiException(400, "missing-field", "slots, `key` or `ranges` is required", "slots"));
         ClusterNode target = master(session, "to", body.to());
         List<ClusterNode> sources = body.from() == null
                 ? List.of()

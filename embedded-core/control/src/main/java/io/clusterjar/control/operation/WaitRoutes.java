@@ -112,7 +112,10 @@ final class WaitRoutes {
                         .add(new Advance(Duration.between(start, clock.now()))); // a replay needs this time too
             } else if (clock.isFrozen()) {
                 throw new ApiException(
-                        409, "timeout", "The clock is frozen; unfreeze it or set fastForward. " + e.getMessage(), null);
+                        409,
+                        "timeout",
+                        "The clock is frozen; unfreeze it or set `fastForward`. " + e.getMessage(),
+                        null);
             }
             throw e;
         }
@@ -149,7 +152,7 @@ final class WaitRoutes {
     }
 
     private static void awaitSuspicion(Session session, Await await, ClusterNode suspect) {
-        List<ClusterNode> peers = session.cluster("condition=suspected").nodes();
+        List<ClusterNode> peers = session.cluster("The condition suspected").nodes();
         await.until(suspect.name() + " is suspected", () -> peers.stream()
                 .anyMatch(peer -> peer.isRunning() && peer.suspects(suspect)));
     }

@@ -2,7 +2,10 @@ package io.clusterjar.control.session;
 
 import org.jspecify.annotations.Nullable;
 
-/** A refused request, with the HTTP status and the fields of the error response. */
+/**
+ * A refused request, with the HTTP status and the fields of the error response. A message starts with the field that
+ * caused the error, and has any other field in backticks, so that the command line can substitute its own names.
+ */
 public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

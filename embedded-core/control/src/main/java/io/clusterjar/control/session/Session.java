@@ -126,6 +126,19 @@ public final class Session implements AutoCloseable {
         });
     }
 
+    /** Returns an existing client view, or throws a 404 error for {@code field}. */
+    public ClientView client(String field, String name) {
+        return clientViews().stream()
+                .filter(view -> view.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new ApiException(
+                        404,
+                        "unknown-node",
+                        field + " names the client " + ApiException.quote(name)
+                                + ", which does not exist; create it first",
+                        field));
+    }
+
     /** Returns the client view with a name, and creates it if it is missing. */
     public ClientView clientView(String name) {
         synchronized (viewCreation) {

@@ -93,7 +93,7 @@ public final class StateRoutes {
         TimelineFormat format = request.query("format", TimelineFormat.class).orElse(TimelineFormat.JSONL);
         Optional<Integer> width = request.query("width", Integer.class);
         if (width.isPresent() && format != TimelineFormat.TEXT) {
-            throw ApiException.invalid("width", "width=" + width.get() + " requires format=text");
+            throw ApiException.invalid("width", "width=" + width.get() + " requires `format=text`");
         }
         int columns = width.orElse(Timeline.DEFAULT_WIDTH);
         requireWithin("width", columns, MIN_WIDTH, MAX_WIDTH);

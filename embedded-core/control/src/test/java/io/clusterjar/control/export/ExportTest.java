@@ -256,6 +256,30 @@ class ExportTest {
     }
 
     @Test
+    void shouldRunThePlanAgainWhenTheSessionStartedOne() throws Exception {
+        try (ApiFixture api =
+                new ApiFixture(EmbeddedCluster.builder().masters(3).replicas(1).start())) {
+            api.put("/v1/clock", "{'frozen':true}").ok();
+            api.post("/v1/chaos", "{'text':'standard','seed':7,'duration':'10s'}")
+                    .ok();
+            advance(api, "2s");
+            api.delete("/v1/chaos").ok();
+            api.post("/v1/chaos", "{'text':'@1000+9000 pause node-4\\n@2000+9000 pause node-5'}")
+                    .ok();
+            advance(api, "3s");
+            api.post("/v1/chaos", "{'text':'" + "x".repeat(20_001) + "'}").error(400);
+
+            String source = api.get("/v1/actions/junit").text();
+            assertThat(source).containsSubsequence("ChaosSpec.of(\"standard\").seed(7)", ".close();", "pause node-5");
+            // Only the plan can pause the node in the replay.
+            RecordedTestRunner.run(source.replace(
+                    "assertEquals(6, cluster.nodes().size())",
+                    "assertEquals(\"PAUSED\", cluster.node(4).state().name())"));
+            assertThat(source).contains("assertEquals(6, cluster.nodes().size())");
+        }
+    }
+
+    @Test
     void shouldNotAssertWhatDependsOnTiming() {
         try (ApiFixture api = new ApiFixture(EmbeddedCluster.builder()
                 .masters(3)

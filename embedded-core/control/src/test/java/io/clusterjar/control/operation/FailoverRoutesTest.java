@@ -56,7 +56,7 @@ class FailoverRoutesTest {
             cluster.node("node-1").crash();
             cluster.node("node-2").crash();
 
-            assertThat(refusal(api, "{'node':'node-1'}")).isEqualTo("The master node-1 is down; use mode=force");
+            assertThat(refusal(api, "{'node':'node-1'}")).isEqualTo("The master node-1 is down; use `mode=force`");
             assertThat(refusal(api, "{'node':'node-1','mode':'force'}")).contains("within 15s", "majority");
             assertThat(replica.isMaster()).isFalse();
             assertThat(failover(api, "{'node':'node-1','mode':'takeover'}")).isEqualTo(replica.name());
@@ -84,7 +84,7 @@ class FailoverRoutesTest {
             assertThat(redis.masterNamed("first")).isSameAs(disfavoured);
             assertThat(String.valueOf(disfavoured.execute("CONFIG", "GET", "replica-priority")))
                     .contains("200");
-            assertThat(refusal(api, "{'mode':'force'}")).contains("mode=force is not supported");
+            assertThat(refusal(api, "{'mode':'force'}")).contains("`mode=force` is not supported");
             assertThat(api.post("/v1/reshard", "{'to':'node-1','slots':1}")
                             .error(409)
                             .get("code")

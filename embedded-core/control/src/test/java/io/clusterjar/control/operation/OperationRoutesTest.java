@@ -191,7 +191,7 @@ class OperationRoutesTest {
                             () -> ClockRoutes.advance(single.session(), ClockRoutes.MAX_ADVANCE, Duration.ofMillis(10)))
                     .isInstanceOfSatisfying(
                             ApiException.class, e -> assertThat(e.code()).isEqualTo("timeout"))
-                    .hasMessageContaining("of duration=365d within the limit of 10ms");
+                    .hasMessageContaining("of 365d within the limit of 10ms");
             Duration passed = Duration.between(
                     before, single.session().deployment().clock().now());
             assertThat(single.session().actions().all())
