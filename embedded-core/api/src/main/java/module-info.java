@@ -25,6 +25,9 @@ module io.clusterjar.core {
             io.clusterjar.control;
     exports io.clusterjar.internal.client to
             io.clusterjar.control;
+    exports io.clusterjar.internal.fault.spec to
+            io.clusterjar.cli,
+            io.clusterjar.control;
     exports io.clusterjar.internal.settings to
             io.clusterjar.junit5;
     exports io.clusterjar.internal.report to

@@ -64,7 +64,7 @@ export function timelineTests(harness) {
   test('shouldShowTheFullPageWhenEnlarged', async () => {
     const { page } = harness;
     await button(panel(), 'Enlarge').press('Enter');
-    await frame().locator('#faults li', { hasText: 'isolation of node-2' }).waitFor();
+    await frame().locator('#faults li', { hasText: 'isolate node-2' }).waitFor();
     assert.equal(await page.locator('#stage').isVisible(), false);
 
     await frame().locator('#plot').press('Escape');

@@ -2,7 +2,9 @@ package io.clusterjar;
 
 import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.NetworkFault;
 import io.clusterjar.runtime.virtualnet.Links;
+import io.clusterjar.simulation.plan.FaultSpec;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -79,7 +81,43 @@ public final class ActiveFault implements Fault {
         /** A node that is held while it loads its data. */
         LOADING,
         /** A held {@link Resharding} or {@link AtomicResharding}. Closing it completes the migration. */
-        MIGRATION
+        MIGRATION,
+        /**
+         * A ring of nodes that each reach a different majority. Its partitions are listed separately.
+         *
+         * @since 0.2.0
+         */
+        RING,
+        /**
+         * Two groups that reach the other nodes, but not each other. It is listed as a {@link #PARTITION}.
+         *
+         * @since 0.2.0
+         */
+        BRIDGE,
+        /**
+         * A {@code CLUSTER FAILOVER}, which healing does not undo.
+         *
+         * @since 0.2.0
+         */
+        FAILOVER,
+        /**
+         * A temporary {@code CONFIG SET}.
+         *
+         * @since 0.2.0
+         */
+        CONFIG,
+        /**
+         * A slot migration that runs in the background, and completes after it is healed.
+         *
+         * @since 0.2.0
+         */
+        MOVE,
+        /**
+         * The loss of a replica and its disk. Its crash is listed separately.
+         *
+         * @since 0.2.0
+         */
+        WIPE
     }
 
     private final FaultRegistry.Entry entry;
@@ -92,7 +130,6 @@ public final class ActiveFault implements Fault {
 
     static List<ActiveFault> listOf(RedisDeployment deployment) {
         return deployment.queryEvenIfClosed(() -> deployment.faultRegistry().active().stream()
-                .sorted((x, y) -> Long.compare(x.id(), y.id()))
                 .map(entry -> new ActiveFault(
                         entry, Duration.ofNanos(deployment.launcher().recorder().sinceStartNs(entry.injectedAtNs()))))
                 .toList());
@@ -109,8 +146,19 @@ public final class ActiveFault implements Fault {
     private static Fault registered(Fault fault) {
         if (fault instanceof ActiveFault active) {
             return active.entry.fault();
+        } else if (fault instanceof DefaultMessageFault messages) {
+            return messages.registered();
         }
         return fault instanceof HeldMessages held ? held.registered() : ChaosController.registered(fault);
+    }
+
+    /** Returns the handle for an object that the registry holds. */
+    static Fault handleOf(Kind kind, Fault registered) {
+        return switch (kind) {
+            case HOLD_MESSAGES -> new HeldMessages((NetworkFault) registered);
+            case DROP_MESSAGES, DUPLICATE_MESSAGES -> new DefaultMessageFault((NetworkFault) registered);
+            default -> registered;
+        };
     }
 
     /** Returns the ID. IDs start at 1, increase with each fault of the deployment, and are not reused after a reset. */
@@ -120,7 +168,18 @@ public final class ActiveFault implements Fault {
 
     /** Returns the kind. */
     public Kind kind() {
-        return entry.scope().kind();
+        return entry.value().kind();
+    }
+
+    /**
+     * Returns the description of the fault, in which its targets have their names. Injecting it repeats the fault,
+     * except for {@link Kind#CHAOS}, {@link Kind#MIGRATION}, and a request fault that runs Java code or replies with an
+     * object that has no text form.
+     *
+     * @since 0.2.0
+     */
+    public FaultSpec spec() {
+        return entry.value().spec();
     }
 
     /**
@@ -129,7 +188,7 @@ public final class ActiveFault implements Fault {
      * if the fault is not restricted to certain endpoints.
      */
     public List<String> sideA() {
-        return entry.scope().a();
+        return entry.sideA();
     }
 
     /**
@@ -137,18 +196,18 @@ public final class ActiveFault implements Fault {
      * that side consists of all other endpoints, as for an isolation, and for other kinds of fault.
      */
     public List<String> sideB() {
-        return entry.scope().b();
+        return entry.sideB();
     }
 
     /** Returns true if the fault affects only the traffic from {@link #sideA} to {@link #sideB}. */
     public boolean isOneWay() {
-        Links links = entry.scope().links();
+        Links links = entry.links();
         return links != null && !links.bothWays();
     }
 
     /** Returns the traffic types that a link, message or request fault affects. Empty for other kinds of fault. */
     public Set<Plane> planes() {
-        Links links = entry.scope().links();
+        Links links = entry.links();
         Set<Plane> planes = EnumSet.noneOf(Plane.class);
         if (links != null) {
             links.planes().forEach(plane -> planes.add(Plane.of(plane)));
@@ -169,8 +228,7 @@ public final class ActiveFault implements Fault {
      */
     public <T extends Fault> Optional<T> as(Class<T> type) {
         Objects.requireNonNull(type, "type");
-        Fault fault =
-                kind() == Kind.HOLD_MESSAGES ? new HeldMessages((DefaultMessageFault) entry.fault()) : entry.fault();
+        Fault fault = handleOf(kind(), entry.fault());
         return type.isInstance(fault) ? Optional.of(type.cast(fault)) : Optional.empty();
     }
 

@@ -1,8 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.runtime.virtualnet.LinkRule;
-import io.clusterjar.runtime.virtualnet.LinkRules;
-import io.clusterjar.runtime.virtualnet.Links;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -75,22 +73,13 @@ public final class Cut {
         return new Cut(mode, planes, true);
     }
 
-    Links of(Links between) {
-        Links links = between.on(Plane.internal(planes));
-        return oneWay ? links.oneWay() : links;
-    }
-
-    LinkRule.Factory rule() {
-        return LinkRules.cut(mode.internal());
-    }
-
-    /** Returns the mode as it appears in fault descriptions. */
-    String modeName() {
-        return mode.name().toLowerCase(Locale.ROOT);
+    /** Returns a partition or an isolation with this cut. */
+    FaultValue applyTo(FaultValue sides) {
+        return sides.with("mode", mode, "planes", planes, "oneWay", oneWay);
     }
 
     @Override
     public String toString() {
-        return modeName() + (oneWay ? " one way" : "") + " on " + planes;
+        return mode.name().toLowerCase(Locale.ROOT) + (oneWay ? " one way" : "") + " on " + planes;
     }
 }

@@ -1,7 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.port.net.LinkCut;
-
 /**
  * The failure modes of a partitioned link, from least to most severe. If cuts overlap, the most severe applies.
  *
@@ -9,7 +7,7 @@ import io.clusterjar.engine.port.net.LinkCut;
  */
 public enum CutMode {
     /** Traffic is buffered and delivered when the fault is closed. */
-    HOLD(LinkCut.HOLD),
+    HOLD,
     /**
      * Packets are dropped, so connections stall and connection attempts hang.
      *
@@ -22,17 +20,7 @@ public enum CutMode {
      * detects nothing unless it uses keep-alive, as Redis does for accepted connections ({@code tcp-keepalive}). Resets
      * are dropped too: the peer detects them when it next writes.
      */
-    BLACKHOLE(LinkCut.BLACKHOLE),
+    BLACKHOLE,
     /** Open connections are reset immediately, and new ones are refused. */
-    RESET(LinkCut.RESET);
-
-    private final LinkCut internal;
-
-    CutMode(LinkCut internal) {
-        this.internal = internal;
-    }
-
-    LinkCut internal() {
-        return internal;
-    }
+    RESET
 }

@@ -1,24 +1,32 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NetworkFault;
 import io.clusterjar.runtime.virtualnet.MessageFilter;
 
-/** A fault on cluster bus messages. It must be in this package, because {@link MessageFault} is sealed. */
-final class DefaultMessageFault extends NetworkFault implements MessageFault {
-    private final MessageFilter filter;
-
-    DefaultMessageFault(FaultRegistry registry, MessageFilter filter) {
-        super(registry, filter);
-        this.filter = filter;
-    }
-
-    MessageFilter filter() {
-        return filter;
+/** A fault that drops or duplicates bus messages. It must be in this package, because {@link MessageFault} is sealed. */
+record DefaultMessageFault(NetworkFault registered) implements MessageFault {
+    @Override
+    public long matched() {
+        return ((MessageFilter) registered.rule()).matched();
     }
 
     @Override
-    public long matched() {
-        return filter.matched();
+    public void close() {
+        registered.close();
+    }
+
+    @Override
+    public boolean isActive() {
+        return registered.isActive();
+    }
+
+    @Override
+    public String description() {
+        return registered.description();
+    }
+
+    @Override
+    public String toString() {
+        return description();
     }
 }

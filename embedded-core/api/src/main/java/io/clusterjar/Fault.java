@@ -19,6 +19,6 @@ public interface Fault extends AutoCloseable {
     /** Returns whether the fault is still active. */
     boolean isActive();
 
-    /** Returns a one-line description of the fault and its targets. */
+    /** Returns the fault and its targets in one line, such as {@code latency node-1 rest latency=200ms}. */
     String description();
 }

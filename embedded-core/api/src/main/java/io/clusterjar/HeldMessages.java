@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.fault.NetworkFault;
 import io.clusterjar.runtime.virtualnet.MessageFilter;
 
 /**
@@ -9,12 +10,12 @@ import io.clusterjar.runtime.virtualnet.MessageFilter;
  * @since 0.1.0
  */
 public final class HeldMessages implements MessageFault {
-    private final DefaultMessageFault fault;
+    private final NetworkFault fault;
     private final MessageFilter filter;
 
-    HeldMessages(DefaultMessageFault fault) {
+    HeldMessages(NetworkFault fault) {
         this.fault = fault;
-        this.filter = fault.filter();
+        this.filter = (MessageFilter) fault.rule();
     }
 
     Fault registered() {

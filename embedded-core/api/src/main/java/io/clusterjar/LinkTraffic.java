@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-import io.clusterjar.internal.fault.FaultScope;
+import io.clusterjar.internal.fault.Targets;
 import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.TrafficCounts;
 import java.util.Comparator;
@@ -36,12 +36,12 @@ public final class LinkTraffic {
 
     /** Returns the name of the sending server or client view, or {@code clients} for clients without a view. */
     public String from() {
-        return FaultScope.publicName(link.from());
+        return Targets.publicName(link.from());
     }
 
     /** Returns the name of the receiver, like {@link #from}. */
     public String to() {
-        return FaultScope.publicName(link.to());
+        return Targets.publicName(link.to());
     }
 
     /** Returns the traffic type. */

@@ -16,9 +16,5 @@ public enum Moment {
     /** Half of the reply has been sent. The rest is never sent. */
     WITHIN_REPLY,
     /** The whole reply has been sent. */
-    AFTER_REPLY;
-
-    io.clusterjar.engine.intercept.RequestPhase internal() {
-        return io.clusterjar.engine.intercept.RequestPhase.values()[ordinal()];
-    }
+    AFTER_REPLY
 }

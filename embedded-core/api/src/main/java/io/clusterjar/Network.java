@@ -1,30 +1,22 @@
 package io.clusterjar;
 
 import io.clusterjar.ActiveFault.Kind;
-import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.FaultRegistry.Category;
-import io.clusterjar.internal.fault.FaultScope;
-import io.clusterjar.internal.fault.NetworkFault;
-import io.clusterjar.internal.fault.NodeFault;
-import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.fault.NetworkFaults;
+import io.clusterjar.internal.fault.Targets;
+import io.clusterjar.internal.fault.spec.FaultTable;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.process.SourceAddresses;
-import io.clusterjar.internal.timeline.EventKind;
-import io.clusterjar.runtime.virtualnet.Endpoints;
-import io.clusterjar.runtime.virtualnet.LinkRule;
-import io.clusterjar.runtime.virtualnet.LinkRules;
-import io.clusterjar.runtime.virtualnet.Links;
-import io.clusterjar.runtime.virtualnet.StreamRules;
-import io.clusterjar.runtime.virtualnet.TcpTimeouts;
-import io.clusterjar.runtime.virtualnet.VirtualNetwork;
+import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -43,18 +35,13 @@ import java.util.function.Predicate;
  * @since 0.1.0
  */
 public final class Network {
-    /** The upper limit of tcp_retries2 on Linux. */
-    private static final int MAX_TCP_RETRIES = 255;
-
     private final RedisDeployment deployment;
-    private final VirtualNetwork network;
 
     /** Tests replace this to emulate a machine on which only 127.0.0.1 is local. */
     Predicate<String> isLocalAddress = SourceAddresses::isLocal;
 
-    Network(RedisDeployment deployment, VirtualNetwork network) {
+    Network(RedisDeployment deployment) {
         this.deployment = deployment;
-        this.network = network;
     }
 
     /**
@@ -85,8 +72,7 @@ public final class Network {
     public Fault isolate(Collection<? extends Endpoint> group, Cut cut) {
         Objects.requireNonNull(cut, "cut");
         Objects.requireNonNull(group, "group");
-        List<String> names = names("group", group);
-        return cut(Kind.ISOLATE, "isolation of", Links.between(Endpoints.of(names), Endpoints.allBut(names)), cut);
+        return injector().link(cut.applyTo(FaultValue.of(Kind.ISOLATE, "a", selectorOf("group", group))));
     }
 
     /** Partitions two endpoints from each other with {@link Cut#BLACKHOLE}. */
@@ -119,24 +105,8 @@ public final class Network {
     public Fault partition(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b, Cut cut) {
         Objects.requireNonNull(b, "b");
         Objects.requireNonNull(cut, "cut");
-        return cut(Kind.PARTITION, "partition of", between(a, b), cut);
-    }
-
-    private Fault cut(Kind kind, String verb, Links between, Cut cut) {
-        Links links = cut.of(between);
-        return new Link(deployment, network, links)
-                .inject(kind, cut.rule(), verb + " " + links + " (" + cut.modeName() + ")");
-    }
-
-    private Links between(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
-        List<String> left = names("a", a);
-        List<String> right = names("b", b);
-        for (String name : left) {
-            if (right.contains(name)) {
-                throw new IllegalArgumentException(name + " is on both sides; the two groups must not overlap");
-            }
-        }
-        return Links.between(Endpoints.of(left), Endpoints.of(right));
+        Link sides = links(a, b);
+        return injector().link(cut.applyTo(FaultValue.of(Kind.PARTITION, sides.selection)));
     }
 
     /** Selects the link between two endpoints, in both directions and on all planes. */
@@ -149,7 +119,20 @@ public final class Network {
     /** Selects the links between two groups, in both directions and on all planes. */
     public Link links(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
         Objects.requireNonNull(b, "b");
-        return new Link(deployment, network, between(a, b));
+        Selector first = selectorOf("a", a);
+        Selector second = selectorOf("b", b);
+        for (Endpoint endpoint : a) {
+            if (b.contains(endpoint)) {
+                throw new IllegalArgumentException(
+                        endpoint.name() + " is on both sides; the two groups must not overlap");
+            }
+        }
+        return between(first, second);
+    }
+
+    private Link between(Selector a, Selector b) {
+        checkFaultsSupported();
+        return new Link(injector(), Map.of("a", a, "b", b));
     }
 
     /** Selects the links between a group and all other endpoints. */
@@ -161,32 +144,22 @@ public final class Network {
     /** Selects the links between a group and all other endpoints. */
     public Link linksOf(Collection<? extends Endpoint> group) {
         Objects.requireNonNull(group, "group");
-        List<String> names = names("group", group);
-        return new Link(deployment, network, Links.between(Endpoints.of(names), Endpoints.allBut(names)));
+        return between(selectorOf("group", group), Selector.rest());
     }
 
     /** Selects all links. */
     public Link allLinks() {
-        checkFaultsSupported();
-        return new Link(deployment, network, Links.all());
+        return between(Selector.all(), Selector.rest());
     }
 
     /** Selects what all servers send to all clients, including servers and client views that are added later. */
     public Link repliesToClients() {
-        checkFaultsSupported();
-        return new Link(
-                deployment,
-                network,
-                Links.between(Endpoints.all(), Endpoints.clients()).oneWay());
+        return between(Selector.all(), Selector.Group.CLIENTS).oneWay();
     }
 
     /** Selects what all clients send to all servers, including servers and client views that are added later. */
     public Link requestsFromClients() {
-        checkFaultsSupported();
-        return new Link(
-                deployment,
-                network,
-                Links.between(Endpoints.clients(), Endpoints.all()).oneWay());
+        return between(Selector.Group.CLIENTS, Selector.all()).oneWay();
     }
 
     /**
@@ -197,7 +170,8 @@ public final class Network {
     public Messages messages(BusMessageType... types) {
         Objects.requireNonNull(types, "types");
         checkFaultsSupported();
-        return new Messages(this, deployment.faultRegistry(), network, types);
+        return new Messages(
+                this, FaultValue.of(Kind.HOLD_MESSAGES, "types", types.length == 0 ? null : List.of(types)));
     }
 
     /**
@@ -210,16 +184,7 @@ public final class Network {
      */
     public Fault tcpRetries(int retries) {
         checkFaultsSupported();
-        if (retries < 0 || retries > MAX_TCP_RETRIES) {
-            throw new IllegalArgumentException("retries=" + retries + " must be between 0 and " + MAX_TCP_RETRIES);
-        }
-        TcpTimeouts times = TcpTimeouts.LINUX.withRetries(retries);
-        FaultRegistry faults = deployment.faultRegistry();
-        String description = "TCP timeout after " + retries + " retries";
-        Runnable heal = () -> network.setTimeouts(TcpTimeouts.LINUX);
-        return times.equals(TcpTimeouts.LINUX)
-                ? faults.clear(NodeFault.Kind.TCP_RETRIES, null, description, heal)
-                : faults.inject(NodeFault.Kind.TCP_RETRIES, null, description, () -> network.setTimeouts(times), heal);
+        return injector().tcpRetries(FaultValue.of(Kind.TCP_RETRIES, "retries", retries));
     }
 
     /** Heals all network and request faults. Paused and crashed nodes are not affected. */
@@ -233,7 +198,7 @@ public final class Network {
         List<String> all = new ArrayList<>();
         deployment.launcher().ifOpen(() -> {
             for (FaultRegistry.Entry entry : deployment.faultRegistry().active()) {
-                if (entry.category().isNetwork()) {
+                if (entry.target().isNetwork()) {
                     all.add(entry.fault().description());
                 }
             }
@@ -241,20 +206,16 @@ public final class Network {
         return all;
     }
 
-    /** Rejects external servers, whose traffic does not pass through this network. */
-    private void checkFaultsSupported() {
-        deployment.checkOpen();
-        deployment.internal().requireManaged("a fault of the network");
-        if (deployment.engine() == NodeEngine.PROCESS) {
-            SourceAddresses.firstMissing(deployment.nodes().size(), isLocalAddress)
-                    .ifPresent(address -> {
-                        throw EngineLimits.missingLoopbackAddress(address);
-                    });
-        }
+    NetworkFaults injector() {
+        return new NetworkFaults(deployment.internal());
     }
 
-    /** Returns the names of the endpoints, which must belong to this deployment. */
-    List<String> names(String parameter, Collection<? extends Endpoint> endpoints) {
+    private void checkFaultsSupported() {
+        injector().checkSupported(isLocalAddress);
+    }
+
+    /** Returns the selector that names the endpoints, which must belong to this deployment. */
+    Selector selectorOf(String parameter, Collection<? extends Endpoint> endpoints) {
         checkFaultsSupported();
         if (endpoints.isEmpty()) {
             throw new IllegalArgumentException(parameter + "=[] must name at least one endpoint");
@@ -262,32 +223,35 @@ public final class Network {
         if (endpoints.stream().anyMatch(Objects::isNull)) {
             throw new IllegalArgumentException(parameter + "=" + endpoints + " must not contain null");
         }
-        return endpoints.stream().map(deployment::endpointName).toList();
+        return Targets.selectorOf(
+                endpoints.stream().map(deployment::endpointName).toList());
     }
 
     /**
      * An immutable selection of links to degrade. Restrict it with {@link #oneWay}, {@link #on} or {@link #share}, then inject a fault.
      */
     public static final class Link {
-        private final RedisDeployment deployment;
-        private final VirtualNetwork network;
-        private final Links links;
-        private final double share;
+        private final NetworkFaults injector;
+        /** The arguments that every link fault has. */
+        private final Map<String, Object> selection;
 
-        private Link(RedisDeployment deployment, VirtualNetwork network, Links links) {
-            this(deployment, network, links, 1);
+        private Link(NetworkFaults injector, Map<String, Object> selection) {
+            this.injector = injector;
+            this.selection = selection;
         }
 
-        private Link(RedisDeployment deployment, VirtualNetwork network, Links links, double share) {
-            this.share = share;
-            this.deployment = deployment;
-            this.network = network;
-            this.links = links;
+        private Link with(String name, Object value) {
+            Map<String, Object> changed = new HashMap<>(selection);
+            changed.put(name, FaultTable.of(Kind.CUT).parameter(name).convert(value));
+            return new Link(injector, changed);
         }
 
         /** Returns a copy that selects only the direction from the first side to the second. */
         public Link oneWay() {
-            return new Link(deployment, network, links.oneWay(), share);
+            // All links include both directions of each.
+            return selection.get("a") == Selector.all() && selection.get("b") == Selector.rest()
+                    ? this
+                    : with("oneWay", true);
         }
 
         /** Returns a copy that selects only the given traffic types. */
@@ -296,7 +260,7 @@ public final class Network {
             Objects.requireNonNull(others, "others");
             Set<Plane> planes = EnumSet.of(first);
             planes.addAll(List.of(others));
-            return new Link(deployment, network, links.on(Plane.internal(planes)), share);
+            return with("planes", planes);
         }
 
         /**
@@ -306,10 +270,7 @@ public final class Network {
          * @param share 0 to 1; replaces an earlier share
          */
         public Link share(double share) {
-            if (!(share >= 0 && share <= 1)) {
-                throw new IllegalArgumentException("share=" + share + " must be between 0 and 1");
-            }
-            return new Link(deployment, network, links, share);
+            return with("share", share);
         }
 
         /**
@@ -338,10 +299,7 @@ public final class Network {
         public Fault latency(Duration latency, Duration jitter) {
             Objects.requireNonNull(jitter, "jitter");
             Objects.requireNonNull(latency, "latency");
-            return apply(
-                    Kind.LATENCY,
-                    LinkRules.latency(latency, jitter),
-                    "latency " + Durations.format(latency) + " +" + Durations.format(jitter));
+            return inject(Kind.LATENCY, latency, jitter);
         }
 
         /**
@@ -351,7 +309,7 @@ public final class Network {
          * @param probability 0 to 1
          */
         public Fault loss(double probability) {
-            return apply(Kind.LOSS, LinkRules.loss(probability), "loss " + probability);
+            return inject(Kind.LOSS, probability);
         }
 
         /**
@@ -360,23 +318,19 @@ public final class Network {
          * @param bytesPerSecond bytes per second of cluster time, at least 1
          */
         public Fault bandwidth(long bytesPerSecond) {
-            return apply(Kind.BANDWIDTH, LinkRules.bandwidth(bytesPerSecond), "bandwidth " + bytesPerSecond + " B/s");
+            return inject(Kind.BANDWIDTH, bytesPerSecond);
         }
 
         /** Alternates between passing traffic for {@code up} and dropping it for {@code down}, starting with up. */
         public Fault flaky(Duration up, Duration down) {
             Objects.requireNonNull(down, "down");
             Objects.requireNonNull(up, "up");
-            return apply(
-                    Kind.FLAKY,
-                    LinkRules.flaky(up, down),
-                    "flaky up " + Durations.format(up) + " down " + Durations.format(down));
+            return inject(Kind.FLAKY, up, down);
         }
 
         /** Cuts the selected connections, like a partition. */
         public Fault cut(CutMode mode) {
-            Cut cut = Cut.of(mode);
-            return apply(Kind.CUT, cut.rule(), cut.modeName());
+            return inject(Kind.CUT, Objects.requireNonNull(mode, "mode"));
         }
 
         /**
@@ -387,10 +341,7 @@ public final class Network {
          */
         public Fault slice(int maxBytes, Duration gap) {
             Objects.requireNonNull(gap, "gap");
-            return apply(
-                    Kind.SLICE,
-                    StreamRules.slice(maxBytes, gap),
-                    "slices of " + maxBytes + " B every " + Durations.format(gap));
+            return inject(Kind.SLICE, maxBytes, gap);
         }
 
         /**
@@ -400,7 +351,7 @@ public final class Network {
          * @param bytes at least 0, which closes a connection instead of delivering its next byte
          */
         public Fault closeAfter(long bytes) {
-            return apply(Kind.CLOSE_AFTER, StreamRules.closeAfter(bytes), "close after " + bytes + " B");
+            return inject(Kind.CLOSE_AFTER, bytes);
         }
 
         /**
@@ -412,36 +363,21 @@ public final class Network {
          */
         public Fault dropIdle(Duration timeout) {
             Objects.requireNonNull(timeout, "timeout");
-            return new Link(deployment, network, new Links(links.from(), links.to(), links.planes(), true), share)
-                    .apply(
-                            Kind.DROP_IDLE,
-                            StreamRules.dropIdle(timeout),
-                            "drop after " + Durations.format(timeout) + " idle");
+            return inject(Kind.DROP_IDLE, timeout);
         }
 
         /** Resets the connections that are currently open. New connections are unaffected. */
         public void reset() {
-            Launcher launcher = deployment.launcher();
-            InternalCalls.atSafepoint(launcher, () -> {
-                network.reset(links, share);
-                launcher.recorder().record(EventKind.DEPLOYMENT, null, null, "connections reset on " + target());
-            });
+            injector.reset(FaultValue.of(Kind.CUT, selection));
         }
 
-        private Fault apply(Kind kind, LinkRule.Factory rule, String effect) {
-            return inject(kind, rule, effect + " on " + target());
-        }
-
-        private String target() {
-            return share < 1 ? links + ", share " + share : links.toString();
-        }
-
-        private Fault inject(Kind kind, LinkRule.Factory rule, String description) {
-            FaultRegistry faults = deployment.faultRegistry();
-            return faults.inject(
-                    Category.LINK,
-                    FaultScope.ofLinks(kind, links),
-                    () -> new NetworkFault(faults, network.apply(links, share, rule, description)));
+        /** Injects a fault with the arguments of its own parameters, in the order of its row. */
+        private Fault inject(Kind kind, Object... own) {
+            Map<String, Object> arguments = new HashMap<>(selection);
+            for (int i = 0; i < own.length; i++) {
+                arguments.put(FaultTable.of(kind).ownParameters().get(i).name(), own[i]);
+            }
+            return injector.link(FaultValue.of(kind, arguments));
         }
     }
 }

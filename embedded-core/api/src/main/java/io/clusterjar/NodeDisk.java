@@ -1,12 +1,9 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.EngineLimits;
-import io.clusterjar.internal.fault.NodeFault;
-import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.launch.MachineFaults;
-import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.ActiveFault.Kind;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.fault.NodeFaults;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -17,14 +14,10 @@ import java.util.Objects;
  * @since 0.1.0
  */
 public final class NodeDisk {
-    private final RedisDeployment deployment;
-    private final ServerNode node;
-    private final ManagedNode managedNode;
+    private final Server node;
 
-    NodeDisk(RedisDeployment deployment, ServerNode node) {
-        this.deployment = deployment;
+    NodeDisk(Server node) {
         this.node = node;
-        this.managedNode = node.managedNode();
     }
 
     /**
@@ -32,12 +25,12 @@ public final class NodeDisk {
      * votes.
      */
     public Fault failFsync() {
-        return inject(NodeFault.Kind.FSYNC, "failing fsync", (machines, on) -> machines.failFsync(managedNode, on));
+        return inject(Kind.FAIL_FSYNC);
     }
 
     /** Makes every write fail for lack of space. A node exits if it cannot write {@code nodes.conf}. */
     public Fault full() {
-        return inject(NodeFault.Kind.FULL_DISK, "full disk", (machines, on) -> machines.fillDisk(managedNode, on));
+        return inject(Kind.FULL_DISK);
     }
 
     /**
@@ -46,31 +39,10 @@ public final class NodeDisk {
      * @param duration at least 1 ms
      */
     public Fault slow(Duration duration) {
-        Objects.requireNonNull(duration, "duration");
-        if (TimeLimits.check("duration", duration).toMillis() < 1) {
-            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be at least 1ms");
-        }
-        return inject(
-                NodeFault.Kind.SLOW_DISK,
-                "slow disk",
-                (machines, on) -> machines.slowDisk(managedNode, on ? duration : Duration.ZERO));
+        return inject(Kind.SLOW_DISK, "duration", Objects.requireNonNull(duration, "duration"));
     }
 
-    private interface Toggle {
-        void set(MachineFaults machines, boolean on);
-    }
-
-    private Fault inject(NodeFault.Kind kind, String label, Toggle toggle) {
-        deployment.checkOpen();
-        EngineLimits.requireEmbedded(deployment, label);
-        Launcher launcher = deployment.launcher();
-        return deployment
-                .faultRegistry()
-                .inject(
-                        kind,
-                        node.server(),
-                        label + " of " + node.name(),
-                        () -> toggle.set(launcher.machineFaults(), true),
-                        () -> toggle.set(launcher.machineFaults(), false));
+    private Fault inject(Kind kind, Object... arguments) {
+        return NodeFaults.inject(node, FaultValue.ofNode(kind, node.name(), arguments));
     }
 }

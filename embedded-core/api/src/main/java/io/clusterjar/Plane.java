@@ -1,7 +1,6 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.port.net.StreamPlane;
-import java.util.Set;
 
 /**
  * A type of network traffic. A fault can be restricted to some planes, for example to replication only.
@@ -10,17 +9,11 @@ import java.util.Set;
  */
 public enum Plane {
     /** Client connections, including those that a node opens for {@code MIGRATE}. */
-    CLIENT(StreamPlane.CLIENT),
+    CLIENT,
     /** The cluster bus. */
-    BUS(StreamPlane.BUS),
+    BUS,
     /** The replication link between a replica and its master. */
-    REPLICATION(StreamPlane.REPLICATION);
-
-    private final StreamPlane internal;
-
-    Plane(StreamPlane internal) {
-        this.internal = internal;
-    }
+    REPLICATION;
 
     static Plane of(StreamPlane plane) {
         return switch (plane) {
@@ -28,9 +21,5 @@ public enum Plane {
             case BUS -> BUS;
             case REPLICATION -> REPLICATION;
         };
-    }
-
-    static StreamPlane[] internal(Set<Plane> planes) {
-        return planes.stream().map(plane -> plane.internal).toArray(StreamPlane[]::new);
     }
 }

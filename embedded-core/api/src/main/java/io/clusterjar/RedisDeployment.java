@@ -1,7 +1,6 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.data.DataExport;
 import io.clusterjar.internal.deployment.ClientViews;
 import io.clusterjar.internal.deployment.Deployment;
@@ -10,15 +9,19 @@ import io.clusterjar.internal.deployment.DeploymentReport;
 import io.clusterjar.internal.deployment.ManagedService;
 import io.clusterjar.internal.deployment.Resettable;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.fault.FaultInjector;
 import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.findings.Findings;
 import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.managed.EndpointRecord;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.simulation.plan.FaultSource;
+import io.clusterjar.simulation.plan.FaultSpec;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,8 +63,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     RedisDeployment(Deployment internal, @Nullable Tls tls) {
         this.internal = internal;
         this.tls = tls;
-        internal.attach(this, new ChaosController(this, internal.views()));
-        network = new Network(this, launcher().runtime().network());
+        internal.attach(this);
+        network = new Network(this);
         timeline = new Timeline(launcher().recorder(), this);
         journal = launcher().requests().keepsJournal() ? new Journal(this, true) : null;
         if (journal != null) {
@@ -389,6 +392,19 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return queryEvenIfClosed(internal.views()::all).stream()
                 .map(this::viewHandle)
                 .toList();
+    }
+
+    /**
+     * Injects a fault of any kind. The effect and the type of the result are those of the kind's Java method, such as
+     * {@link Network.Link#latency(Duration)}. A fault of several nodes is listed once for each of them.
+     *
+     * @throws IllegalArgumentException if a selector matches nothing, or the kind is {@code CHAOS} or {@code MIGRATION}
+     * @throws ClusterjarException if the fault does not apply to this deployment or to the nodes' current state
+     * @since 0.2.0
+     */
+    public Fault inject(FaultSpec fault) {
+        FaultValue value = FaultValue.of(Objects.requireNonNull(fault, "fault"));
+        return ActiveFault.handleOf(value.kind(), FaultInjector.inject(internal, value));
     }
 
     /** Starts a fault plan or mix in the background, with the defaults of {@link ChaosSpec}. */

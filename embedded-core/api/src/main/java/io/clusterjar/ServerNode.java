@@ -30,7 +30,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         this.deployment = deployment;
         this.server = server;
         this.clock = server.clock();
-        this.disk = new NodeDisk(deployment, this);
+        this.disk = new NodeDisk(server);
     }
 
     static ServerNode create(RedisDeployment deployment, Server server) {

@@ -1,21 +1,12 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.client.JavaReplyEncoder;
 import io.clusterjar.engine.intercept.RequestAction;
-import io.clusterjar.engine.intercept.RequestFilter;
-import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.fault.DefaultRequestFault;
-import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.FaultRegistry.Category;
-import io.clusterjar.internal.fault.FaultScope;
-import io.clusterjar.internal.launch.RequestRuleRegistry;
-import io.clusterjar.runtime.virtualnet.Endpoints;
-import io.clusterjar.runtime.virtualnet.Links;
+import io.clusterjar.internal.fault.RequestFaults;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class When {
+    /** A longer reply is not part of the fault's description. */
+    private static final int MAX_DESCRIBED_CHARS = 1_000;
+
     private final RedisDeployment deployment;
     private final RequestPattern pattern;
 
@@ -62,19 +56,30 @@ public final class When {
      *     {@code Boolean}, or a {@code List}, {@code Set} or {@code Map} of these
      */
     public RequestFault answer(@Nullable Object reply) {
-        JavaReplyEncoder.check(reply);
-        return inject("answer", new RequestAction.StubReply(out -> JavaReplyEncoder.write(out, reply)));
+        RequestAction action = RequestFaults.reply(reply);
+        if (reply == null) {
+            return inject("reply", "nil");
+        } else if (reply instanceof Long || reply instanceof Integer) {
+            return inject("integer", reply);
+        }
+        List<?> parts = reply instanceof List<?> list ? list : List.of(reply);
+        boolean described = parts.stream().allMatch(String.class::isInstance)
+                && parts.stream()
+                                .mapToLong(part -> part.toString().length() + 1)
+                                .sum()
+                        <= MAX_DESCRIBED_CHARS;
+        return described ? inject(reply instanceof List ? "array" : "string", reply) : inject("java", "answer", action);
     }
 
     /** Replies {@code OK} instead of executing the command. */
     public RequestFault answerOk() {
-        return inject("OK", new RequestAction.StubReply(out -> out.status("OK")));
+        return inject("reply", "ok");
     }
 
     /** Replies with a standard Redis error instead of executing the command. */
     public RequestFault answerError(RedisError error) {
         Objects.requireNonNull(error, "error");
-        return inject(error.name(), new RequestAction.Reject(error.text()));
+        return inject("error", error);
     }
 
     /**
@@ -88,22 +93,22 @@ public final class When {
             throw new IllegalArgumentException("error=" + error
                     + " must be one line that starts with an upper-case code, such as \"ERR no such thing\"");
         }
-        return inject("\"" + error + "\"", new RequestAction.Reject(error));
+        return inject("error", error, new RequestAction.Reject(error));
     }
 
     /** Replies with a {@code MOVED} redirect to {@code node} instead of executing the command. */
     public RequestFault answerMoved(ClusterNode node) {
-        return redirect("MOVED", node);
+        return redirect("moved", node);
     }
 
     /** Replies with an {@code ASK} redirect to {@code node} instead of executing the command. */
     public RequestFault answerAsk(ClusterNode node) {
-        return redirect("ASK", node);
+        return redirect("ask", node);
     }
 
     private RequestFault redirect(String code, ClusterNode node) {
         ClusterNode.requireIn(deployment, "node", node);
-        return inject(code + " to " + node.name(), new RequestAction.Redirect(code, node.managedNode()::address));
+        return inject(code, node.name());
     }
 
     /**
@@ -115,12 +120,7 @@ public final class When {
      */
     public RequestFault delay(Duration duration) {
         Objects.requireNonNull(duration, "duration");
-        TimeLimits.check("duration", duration);
-        if (duration.toMillis() < 1) {
-            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be at least 1ms");
-        }
-        return inject(
-                "delay of " + Durations.formatMs(duration.toMillis()), new RequestAction.Delay(duration.toMillis()));
+        return inject("delay", duration);
     }
 
     /**
@@ -131,7 +131,7 @@ public final class When {
      */
     public RequestFault dropConnection(Moment moment) {
         Objects.requireNonNull(moment, "moment");
-        return inject("connection dropped " + text(moment), new RequestAction.Drop(moment.internal()));
+        return inject("drop", moment);
     }
 
     /**
@@ -140,7 +140,7 @@ public final class When {
      */
     public RequestFault crashNode(Moment moment) {
         Objects.requireNonNull(moment, "moment");
-        return inject("crash " + text(moment), new RequestAction.Crash(moment.internal()));
+        return inject("crash", moment);
     }
 
     /**
@@ -158,26 +158,21 @@ public final class When {
             throw new IllegalArgumentException(
                     "moment=WITHIN_REPLY is supported only by dropConnection() and crashNode()");
         }
-        return inject("action " + text(moment), new RequestAction.Callback(moment.internal(), action));
+        return inject("java", "run(" + moment + ")", new RequestAction.Callback(RequestFaults.phaseOf(moment), action));
     }
 
-    private static String text(Moment moment) {
-        return moment.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    private RequestFault inject(String effect, Object value) {
+        return new RequestFaults(deployment.internal()).inject(describe(effect, value));
     }
 
-    private RequestFault inject(String label, RequestAction action) {
-        deployment.checkOpen();
-        RequestFilter filter = pattern.filter();
-        Endpoints from = filter.endpoint().isEmpty() ? Endpoints.all() : Endpoints.of(filter.endpoint());
-        Endpoints to = filter.nodes().isEmpty() ? Endpoints.all() : Endpoints.of(filter.nodes());
-        Links links = Links.between(from, to).oneWay().on(Plane.internal(Set.of(Plane.CLIENT)));
-        String description = label + " for " + pattern;
-        FaultRegistry faults = deployment.faultRegistry();
-        RequestRuleRegistry rules = deployment.launcher().requests();
-        return faults.inject(
-                Category.REQUEST,
-                FaultScope.ofLinks(ActiveFault.Kind.REQUEST, links),
-                () -> new DefaultRequestFault(
-                        faults, rules.addRule(filter, pattern.first(), pattern.last(), action, links, description)));
+    private RequestFault inject(String effect, Object value, RequestAction action) {
+        return new RequestFaults(deployment.internal()).inject(describe(effect, value), action);
+    }
+
+    private FaultValue describe(String effect, Object value) {
+        Map<String, @Nullable Object> arguments =
+                RequestFaults.matchOf(pattern.filter(), pattern.first(), pattern.last());
+        arguments.put(effect, value);
+        return FaultValue.of(ActiveFault.Kind.REQUEST, arguments);
     }
 }

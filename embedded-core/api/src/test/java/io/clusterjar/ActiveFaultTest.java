@@ -3,6 +3,8 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ActiveFault.Kind;
+import io.clusterjar.internal.fault.spec.FaultTable;
+import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.simulation.plan.FaultMix;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -73,7 +75,9 @@ class ActiveFaultTest {
         check(a.restartAtNewAddress(b), Kind.ADDRESS, "[node-1, node-2] []");
         check(a.holdLoading(LoadCause.RESTART), Kind.LOADING, one);
 
-        assertThat(EnumSet.complementOf(EnumSet.copyOf(checked))).containsExactly(Kind.SPEED, Kind.FREEZE, Kind.CHAOS);
+        assertThat(EnumSet.complementOf(EnumSet.copyOf(checked)))
+                .filteredOn(kind -> FaultTable.of(kind).target() != Target.OPERATION)
+                .containsExactly(Kind.SPEED, Kind.FREEZE, Kind.CHAOS);
     }
 
     @Test

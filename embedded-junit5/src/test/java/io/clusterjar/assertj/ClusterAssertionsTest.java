@@ -98,7 +98,7 @@ class ClusterAssertionsTest {
 
         master.crash();
         assertFails(() -> assertThat(master).isMaster(), "to be running, but it is down");
-        assertFails(() -> assertThat(cluster).hasNoFaults(), "crash of " + master.name());
+        assertFails(() -> assertThat(cluster).hasNoFaults(), "crash " + master.name());
         assertFails(() -> assertThat(cluster).hasMasters(3), "3 masters, but there are [");
         assertFails(() -> assertThat(master).owns(EmbeddedCluster.slotOf(KEY)), "to be running");
         cluster.clock().advance(Duration.ofSeconds(60));

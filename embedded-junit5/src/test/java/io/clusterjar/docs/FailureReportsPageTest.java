@@ -26,7 +26,7 @@ class FailureReportsPageTest {
         assertThat(failure.getSuppressed()).hasSize(1);
         assertThat(failure.getSuppressed()[0].getMessage())
                 .startsWith("Redis state at test failure:")
-                .contains("crash of node-1", "keepsTheCart.html");
+                .contains("crash node-1", "keepsTheCart.html");
     }
 
     @Test

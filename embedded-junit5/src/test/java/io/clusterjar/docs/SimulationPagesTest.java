@@ -9,6 +9,8 @@ import io.clusterjar.check.History;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.check.LossContract;
 import io.clusterjar.check.SetChecker;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.LegacySyntax;
 import io.clusterjar.junit5.SimulatedCluster;
 import io.clusterjar.junit5.SimulatedJedis;
 import io.clusterjar.simulation.Probe;
@@ -75,7 +77,8 @@ class SimulationPagesTest {
                 .orElseThrow()
                 .getMessage();
 
-        for (String shown : List.of("counted 18 of 17 visits", "@15610+6341 pause node-3", "@30+3170 pause node-3")) {
+        for (String shown :
+                List.of("counted 18 of 17 visits", "@15.61s+6.341s pause node-3", "@30ms+3.17s pause node-3")) {
             assertThat(message).contains(shown);
             assertThat(page(GETTING_STARTED)).contains(shown);
         }
@@ -115,7 +118,7 @@ class SimulationPagesTest {
         assertThat(plans.stream()
                         .flatMap(plan -> FaultPlan.parse(plan).steps().stream())
                         .map(FaultStep::fault)
-                        .map(fault -> fault.verb()))
+                        .map(fault -> LegacySyntax.verb(FaultValue.of(fault))))
                 .contains("cut ring bridge slow lossy flaky narrow crash pause skew drift messages disk".split(" "))
                 .contains("requests", "failover", "config", "move", "wipe");
     }
@@ -143,7 +146,7 @@ class SimulationPagesTest {
     void shouldExcuseLostWritesWhenAMasterIsIsolated() {
         Duration nodeTimeout = Duration.ofSeconds(5);
         Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(nodeTimeout))
-                .faults(FaultPlan.parse("@1000+15000 cut node-1 rest"))
+                .faults(FaultPlan.parse("@1s+15s isolate node-1"))
                 .duration(Duration.ofSeconds(20))
                 .workload(new WritesBesideNodes())
                 .invariants(Invariants.lostWritesAreExcused(LossContract.of(nodeTimeout)))

@@ -59,7 +59,7 @@ final class SnippetProject {
             if (test.endsWith(".shouldFail")) {
                 assertThat(problem)
                         .as(test)
-                        .contains("on purpose", "Redis state at test failure:", "crash of node-1", "shouldFail.html");
+                        .contains("on purpose", "Redis state at test failure:", "crash node-1", "shouldFail.html");
             } else {
                 assertThat(problem).as("%s in:%n%s", test, output).isEmpty();
             }

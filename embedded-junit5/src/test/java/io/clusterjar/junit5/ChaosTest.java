@@ -37,7 +37,7 @@ class ChaosTest {
             assertThat(redis.node(0).isRunning()).isTrue();
             redis.clock().advance(SECOND.multipliedBy(2));
             assertThat(redis.node(0).state()).isEqualTo(NodeState.DOWN);
-            assertThat(redis.faults()).contains("chaos with seed 1 for 3s");
+            assertThat(redis.faults()).contains("chaos seed=1 duration=3s");
             assertThatThrownBy(() -> redis.chaos(FaultMix.standard())).hasMessageContaining("still running");
             redis.clock().advance(SECOND.multipliedBy(2));
 
@@ -151,7 +151,7 @@ class ChaosTest {
         cluster.removeNode(added);
         cluster.clock().advance(SECOND.multipliedBy(2));
         assertThat(chaos.isActive()).isFalse();
-        assertThat(cluster.faults()).containsExactly("frozen cluster time");
+        assertThat(cluster.faults()).containsExactly("freeze");
     }
 
     @RedisCluster

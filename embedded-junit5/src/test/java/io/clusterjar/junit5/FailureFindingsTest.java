@@ -60,12 +60,12 @@ class FailureFindingsTest {
                         expected: <card> but was: <null>
                         Redis state at test failure:
                         1 acknowledged write was lost:
-                          SET {cart:42}:gift  from z1, acknowledged by node-3 at T during "isolation of node-3";
+                          SET {cart:42}:gift  from z1, acknowledged by node-3 at T during "isolate node-3";
                                               discarded at T when node-3 resynchronized from node-6 \
                         (permitted: node-6 took over before it had received the write)
                         """)
                 .containsOnlyOnce("  node-3 127.0.0.1:")
-                .contains("faults:\n  at T, healed at T: isolation of ");
+                .contains("faults:\n  at T, healed at T: isolate ");
         assertThat(page(message))
                 .contains("<title>SplitBrainCase.shouldKeepTheGift</title>")
                 .contains("\"assertion\":\"expected: \\u003ccard\\u003e but was: \\u003cnull\\u003e\"")
@@ -106,7 +106,7 @@ class FailureFindingsTest {
         assertThat(message)
                 .containsPattern("10\\d acknowledged writes were lost \\(\\d shown\\):")
                 .contains("SET {k}:77  from", "1 command was executed twice:", "INCR", "WRONGTYPE")
-                .contains("HEXPIRE is not in redis-7.2", "crash of node-", "{k}\\x0a")
+                .contains("HEXPIRE is not in redis-7.2", "crash node-", "{k}\\x0a")
                 .doesNotContain("\u001b", "SET {k}:99");
         assertThat(page(message)).contains("SET {k}:99  from").doesNotContain("[2J</script>");
     }

@@ -126,7 +126,7 @@ class FailureMessageLengthTest {
 
             assertThat(attached(new AssertionError("no"), cluster))
                     .contains("100 nodes, 99 running (", "\n  node-77 ", "\n  node-99 ", "41 faults, 1 active (")
-                    .contains("active: pause of node-99", ", healed at ", "test.html");
+                    .contains("active: pause node-99", ", healed at ", "test.html");
             assertThat(attached(
                             catchThrowable(
                                     () -> ClusterAssertions.assertThat(cluster).hasMasters(1)),
@@ -184,7 +184,7 @@ class FailureMessageLengthTest {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1)) {
             cluster.network().isolate(cluster.node(0));
             cluster.network().heal();
-            assertThat(attached(new AssertionError("no"), cluster)).containsPattern("healed at .*s: isolation of");
+            assertThat(attached(new AssertionError("no"), cluster)).containsPattern("healed at .*s: isolate");
 
             cluster.reset();
 

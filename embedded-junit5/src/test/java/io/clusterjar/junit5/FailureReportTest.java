@@ -58,7 +58,7 @@ class FailureReportTest {
         assertThat(error.getMessage())
                 .startsWith("expected: <expected> but was: <actual>\nRedis state at test failure:\n")
                 .contains("node-1", "master", "replica of", "epoch", "down")
-                .containsPattern("faults:\n  at .*, active: crash of node-.*\n  at .*, active: isolation of .*node-1")
+                .containsPattern("faults:\n  at .*, active: crash node-.*\n  at .*, active: isolate .*node-1")
                 .containsOnlyOnce("faults:");
         assertThat(error.getStackTrace())
                 .anySatisfy(frame -> assertThat(frame.getMethodName()).isEqualTo("fails"));

@@ -92,7 +92,7 @@ class TimelineReportTest {
         Path page = directory.resolve(CrashCase.class.getName()).resolve("losesItsMaster.html");
         assertThat(message)
                 .startsWith("the cart is empty\nRedis state at test failure:")
-                .containsPattern("active: crash of node-\\d\n")
+                .containsPattern("active: crash node-\\d\n")
                 .endsWith("Full timeline: " + page.toAbsolutePath());
         assertThat(Files.readString(page))
                 .startsWith("<!DOCTYPE html>")

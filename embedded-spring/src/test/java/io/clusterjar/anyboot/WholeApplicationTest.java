@@ -138,7 +138,7 @@ class WholeApplicationTest {
         }
 
         assertThat(failure)
-                .hasStackTraceContaining("crash of node-")
+                .hasStackTraceContaining("crash node-")
                 .hasStackTraceContaining(Application.PREFIX + "timeout is not set");
     }
 

@@ -107,13 +107,13 @@ class BetweenTestsTest {
         EmbeddedRedis server = instance.server;
         loseAWrite(server);
         server.chaos(ChaosSpec.of("@0+1000 skew node-1 by=5")).close();
-        assertThat(report(server)).contains("lost", "crash of node-1", "seed");
+        assertThat(report(server)).contains("lost", "crash node-1", "seed");
 
         manager.beforeTestMethod(instance, Emptied.class.getDeclaredMethod("test"));
 
         assertThat(server.lostWrites()).isEmpty();
         assertThat(server.lostWrites().isComplete()).isTrue();
-        assertThat(report(server)).contains("faults: none").doesNotContain("lost", "crash of node-1", "seed");
+        assertThat(report(server)).contains("faults: none").doesNotContain("lost", "crash node-1", "seed");
         loseAWrite(server);
         assertThat(server.lostWrites()).hasSize(1);
     }

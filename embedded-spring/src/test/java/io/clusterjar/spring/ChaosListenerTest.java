@@ -48,7 +48,7 @@ class ChaosListenerTest {
 
         assertThat(failure)
                 .hasStackTraceContaining(
-                        "chaos: seed = 3, duration = \"3600s\", speed = 1, faults = \"@0+3600000 skew node-1 by=5\"");
+                        "chaos: seed = 3, duration = \"1h\", speed = 1, faults = \"@0s+1h skew node-1 offset=5ms\"");
         assertThat(cluster.faults()).isEmpty();
     }
 }

@@ -128,7 +128,7 @@ class ConnectionResetTest {
 
         assertThatThrownBy(() -> manager.afterTestMethod(instance, Case.method(), null))
                 .hasMessageContaining("test ended with active faults")
-                .hasMessageContaining("crash of node-1");
+                .hasMessageContaining("crash node-1");
         assertThat(manager.getTestContext().hasApplicationContext()).isFalse();
     }
 

@@ -75,7 +75,7 @@ class FailedTestListenerTest {
         String report = reportOf(instance, true);
 
         assertThat(report)
-                .containsOnlyOnce("active: crash of node-")
+                .containsOnlyOnce("active: crash node-")
                 .contains(
                         "a failover occurred",
                         "spring.data.redis.timeout is not set",
@@ -126,6 +126,6 @@ class FailedTestListenerTest {
     @Test
     void shouldGiveNoAdviceWhenThereIsNothingToAdvise() throws Exception {
         assertThat(reportOf(new Unprepared(), false)).contains("faults: none").doesNotContain("fail-over");
-        assertThat(reportOf(new Prepared(), true)).contains("crash of node-").doesNotContain("GENTLE");
+        assertThat(reportOf(new Prepared(), true)).contains("crash node-").doesNotContain("GENTLE");
     }
 }

@@ -10,6 +10,8 @@ import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.LegacySyntax;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.simulation.plan.PlanExecutor;
@@ -83,7 +85,8 @@ final class SeedRun implements Run, DeploymentListener {
         this.random = new SeededRandom(seed).fork("run");
         this.startNs = runtime.time().nowNs();
         this.threads = new WorkloadThreads(runtime.threads());
-        this.executor = new PlanExecutor(deployment, (step, delay, task) -> schedule(delay, task), this::onInjected);
+        this.executor = new PlanExecutor(
+                Handles.deployment(deployment), (step, delay, task) -> schedule(delay, task), this::onInjected);
         shared.put(History.class, history);
         runtime.threads().onFailure(this::handleFailure);
         launcher.lifecycle().addListener(this);
@@ -185,7 +188,7 @@ final class SeedRun implements Run, DeploymentListener {
 
     private void onInjected(FaultStep step, Fault fault) {
         if (fault.isActive()) { // inactive if the selector matched nothing
-            reached("fault-" + step.fault().verb());
+            reached("fault-" + LegacySyntax.verb(FaultValue.of(step.fault())));
         }
         planClients.addAll(step.fault().clientNames());
     }

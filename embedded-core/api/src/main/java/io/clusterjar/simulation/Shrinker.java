@@ -1,10 +1,10 @@
 package io.clusterjar.simulation;
 
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.FaultStep;
-import io.clusterjar.simulation.plan.Weakness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,7 +155,7 @@ final class Shrinker {
                 FaultStep shorter = new FaultStep(step.at(), step.lasting().dividedBy(2), step.fault());
                 found = tryCandidate(
                         best.with(withStep(i, shorter)),
-                        step.fault().verb() + " lasts " + Durations.format(shorter.lasting()));
+                        FaultValue.of(step.fault()).type().name() + " lasts " + Durations.format(shorter.lasting()));
             }
         }
     }
@@ -239,12 +239,12 @@ final class Shrinker {
     private void removeJitter() {
         for (int i = 0; i < best.plan.steps().size(); i++) {
             FaultStep step = best.plan.steps().get(i);
-            if (step.fault() instanceof FaultSpec.WeakLink link
-                    && link.weakness() instanceof Weakness.Slow slow
-                    && !slow.jitter().isZero()) {
-                Weakness constant =
-                        new Weakness.Slow(slow.latency().plus(slow.jitter().dividedBy(2)), Duration.ZERO);
-                FaultSpec withoutJitter = new FaultSpec.WeakLink(link.a(), link.b(), link.planes(), constant);
+            FaultValue fault = FaultValue.of(step.fault());
+            if (fault.isSet("jitter")) {
+                Duration mean =
+                        fault.duration("latency").plus(fault.duration("jitter").dividedBy(2));
+                FaultSpec withoutJitter =
+                        fault.with("latency", mean, "jitter", null).spec();
                 tryCandidate(
                         best.with(withStep(i, new FaultStep(step.at(), step.lasting(), withoutJitter))),
                         "jitter removed");

@@ -9,7 +9,7 @@ import io.clusterjar.simulation.client.NotReachedException;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.client.UnknownOutcomeException;
 import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.FaultText;
+import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,7 +121,7 @@ class ClientFaultsInPlansTest {
     @Test
     void shouldDegradeEachLinkOnceWhenSidesOverlap() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).startStepped(1)) {
-            FaultText.parse("lossy node-1,node-3 node-1 probability=0.5").inject(cluster);
+            FaultSpec.parse("lossy node-1,node-3 node-1 probability=0.5").inject(cluster);
             assertThat(cluster.faults())
                     .singleElement()
                     .asString()
@@ -129,7 +129,7 @@ class ClientFaultsInPlansTest {
                     .contains("node-3");
 
             cluster.healAll();
-            FaultText.parse("lossy all all probability=0.5").inject(cluster);
+            FaultSpec.parse("lossy all all probability=0.5").inject(cluster);
             assertThat(cluster.faults()).hasSize(3);
         }
     }
@@ -140,7 +140,7 @@ class ClientFaultsInPlansTest {
             SimulatedClient inside = SimulatedClient.of(cluster, "inside");
             inside.set("k", "v");
 
-            FaultText.parse("slow master(k),client(inside) rest latency=200000 jitter=0")
+            FaultSpec.parse("slow master(k),client(inside) rest latency=200000 jitter=0")
                     .inject(cluster);
             Instant before = cluster.clock().now();
             inside.get("k");
@@ -157,7 +157,7 @@ class ClientFaultsInPlansTest {
 
             assertThat(Selector.masterOf("k").bind(cluster)).isEmpty();
             assertThat(Selector.replicaOf("k").bind(cluster)).isEmpty();
-            assertThat(FaultText.parse("crash master(k)").inject(cluster).isActive())
+            assertThat(FaultSpec.parse("crash master(k)").inject(cluster).isActive())
                     .isFalse();
         }
     }

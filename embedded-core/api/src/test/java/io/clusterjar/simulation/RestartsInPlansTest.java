@@ -10,7 +10,6 @@ import io.clusterjar.check.Invariants;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
-import io.clusterjar.simulation.plan.FaultText;
 import io.clusterjar.simulation.plan.Topology;
 import java.time.Duration;
 import java.util.List;
@@ -40,14 +39,14 @@ class RestartsInPlansTest {
                 "loading replica(key) cause=FULL_SYNC"
             })
     void shouldInjectAndHealWhenParsedFromText(String text) {
-        FaultSpec spec = FaultText.parse(text);
+        FaultSpec spec = FaultSpec.parse(text);
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             List<String> addresses = cluster.addresses();
 
             Fault fault = spec.inject(cluster);
 
-            assertThat(spec).hasToString(text);
+            assertThat(FaultPlan.parse("@1+1 " + text).inOneLine()).isEqualTo("@1+1 " + text);
             assertThat(cluster.faults()).isNotEmpty();
             cluster.clock().advance(Duration.ofSeconds(3));
             fault.close();

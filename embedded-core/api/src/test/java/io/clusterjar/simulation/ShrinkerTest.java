@@ -3,6 +3,7 @@ package io.clusterjar.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.check.Invariant;
@@ -49,8 +50,8 @@ class ShrinkerTest {
         Shrunk shrunk = simulation.shrink(failure);
 
         assertThat(shrunk.after().plan().steps())
-                .extracting(step -> step.fault().verb())
-                .containsExactlyInAnyOrder("pause", "crash");
+                .extracting(step -> step.fault().faultKind())
+                .containsExactlyInAnyOrder(ActiveFault.Kind.PAUSE, ActiveFault.Kind.CRASH);
         assertThat(shrunk.after().violation())
                 .hasValueSatisfying(found -> assertThat(found.invariant()).isEqualTo("not-both-down"));
         assertThat(shrunk.after().violatedAt()).isLessThan(Duration.ofSeconds(1));

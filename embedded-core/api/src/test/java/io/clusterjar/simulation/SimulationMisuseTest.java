@@ -11,8 +11,8 @@ import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.check.Scene;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.FaultStep;
-import io.clusterjar.simulation.plan.FaultText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -193,7 +193,7 @@ class SimulationMisuseTest {
 
         assertThatThrownBy(late::run)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("step=@5000+10 crash node-1 would never start: the fault phase ends after 5s");
+                .hasMessageContaining("step=@5s+10ms crash node-1 would never start: the fault phase ends after 5s");
         assertThatThrownBy(() -> late.runSeed(1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> late.prepare(1)).isInstanceOf(IllegalArgumentException.class);
         assertThat(late.duration(Duration.ofMillis(5001)).runSeed(1).probes()).contains("fault-crash");
@@ -204,7 +204,8 @@ class SimulationMisuseTest {
     void shouldRefuseAStepWhenBothItsSidesAreTheSame(String fault) {
         assertThatThrownBy(simulation(run -> {}).faults(FaultPlan.parse("@1+10 " + fault))::run)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("step=@1+10 " + fault + " has no effect: both sides are the same");
+                .hasMessageContaining(
+                        "step=@1ms+10ms " + FaultSpec.parse(fault) + " has no effect: both sides are the same");
     }
 
     @Test
@@ -231,7 +232,7 @@ class SimulationMisuseTest {
         assertThatThrownBy(() -> simulation.duration(Duration.ofDays(-1)))
                 .hasMessage("duration=-1d must not be negative");
         assertThatThrownBy(() -> simulation.convergence(ENDLESS)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new FaultStep(ENDLESS, Duration.ZERO, FaultText.parse("pause all")))
+        assertThatThrownBy(() -> new FaultStep(ENDLESS, Duration.ZERO, FaultSpec.parse("pause all")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at=106751991167300d15h30m7s exceeds the limit of 50 years");
     }
@@ -239,13 +240,13 @@ class SimulationMisuseTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "skew all by=9000000000000000000",
-                "slow all rest latency=9000000000000000000 jitter=0",
-                "flaky all rest up=9000000000000000000 down=0",
-                "disk all kind=SLOW by=9000000000000000000"
+                "skew all by=2000000000000",
+                "slow all rest latency=2000000000000000 jitter=0",
+                "flaky all rest up=2000000000000 down=0",
+                "disk all kind=SLOW by=2000000000000"
             })
     void shouldRejectAFaultWhenItsDurationExceedsTheLimit(String fault) {
-        assertThatThrownBy(() -> FaultText.parse(fault))
+        assertThatThrownBy(() -> FaultSpec.parse(fault))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("exceeds the limit of 50 years");
     }

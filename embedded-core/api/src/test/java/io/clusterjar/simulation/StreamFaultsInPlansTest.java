@@ -10,7 +10,7 @@ import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.client.UnknownOutcomeException;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.FaultText;
+import io.clusterjar.simulation.plan.FaultSpec;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class StreamFaultsInPlansTest {
                 "slow node-1 rest latency=5 jitter=0 share=0.25 way=one"
             })
     void shouldPrintTheSameTextWhenAStepIsParsed(String text) {
-        assertThat(FaultText.parse(text)).hasToString(text);
+        assertThat(FaultPlan.parse("@1+1 " + text).inOneLine()).isEqualTo("@1+1 " + text);
     }
 
     @ParameterizedTest
@@ -42,7 +42,7 @@ class StreamFaultsInPlansTest {
             })
     void shouldRejectAStepWhenAnOptionIsOutOfRange(String text) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> FaultText.parse(text))
+                .isThrownBy(() -> FaultSpec.parse(text))
                 .withMessageContaining("must be");
     }
 
@@ -100,7 +100,7 @@ class StreamFaultsInPlansTest {
                 .faults(FaultMix.parse("standard perMinute=60 slice=50 close=50 idle=50"))
                 .planOf(1);
 
-        assertThat(plan.toString()).contains(" slice ", " close ", " idle ", "share=0.5");
+        assertThat(plan.toString()).contains(" slice ", " close-after ", " drop-idle ", "share=0.5");
         assertThat(FaultPlan.parse(plan.toString())).isEqualTo(plan);
     }
 

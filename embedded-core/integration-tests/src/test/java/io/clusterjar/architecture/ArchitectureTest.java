@@ -78,8 +78,7 @@ class ArchitectureTest {
             "InternalAccess", "Gives Internals access to package-private members");
 
     /** The packages that still depend on handles. */
-    private static final DescribedPredicate<JavaClass> UNCONVERTED =
-            resideInAnyPackage(INTERNAL, INTERNAL + ".chaos", INTERNAL + ".simulation.plan");
+    private static final DescribedPredicate<JavaClass> UNCONVERTED = resideInAnyPackage(INTERNAL);
 
     /** For the lua module, this means that it knows nothing of Redis. */
     @Test

@@ -70,6 +70,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("once")
+@SuppressWarnings("deprecation") // deprecated types need samples too
 class NullArgumentsTest {
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().masters(1).replicas(1).startStepped(1);
@@ -115,7 +116,7 @@ class NullArgumentsTest {
             Map.entry(Cut.class, Cut.HOLD),
             Map.entry(Simulation.class, Simulation.of(EmbeddedCluster.builder())),
             Map.entry(Selector.class, Selector.nodes("node-1")),
-            Map.entry(FaultSpec.class, new FaultSpec.Pause(Selector.nodes("node-1"))),
+            Map.entry(FaultSpec.class, FaultSpec.parse("pause node-1")),
             Map.entry(FaultPlan.class, FaultPlan.NONE),
             Map.entry(Topology.class, new Topology(3, 1, 1000)),
             Map.entry(Weakness.class, new Weakness.Slow(Duration.ZERO, Duration.ZERO)),

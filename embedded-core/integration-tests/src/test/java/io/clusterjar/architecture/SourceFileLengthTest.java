@@ -22,7 +22,6 @@ class SourceFileLengthTest {
     private static final int MAX_LINES = 450;
 
     private static final Map<String, String> REASONS = Map.ofEntries(
-            Map.entry("FaultSpec.java", "Sealed interface with one record per kind of fault"),
             Map.entry("CodeWriter.java", "Bytecode generation state of one function"),
             Map.entry("Interpreter.java", "Dispatch loop with one case per instruction"),
             Map.entry("Lexer.java", "One state machine and its token constants"),

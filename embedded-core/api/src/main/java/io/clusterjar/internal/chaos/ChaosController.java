@@ -2,58 +2,51 @@ package io.clusterjar.internal.chaos;
 
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.SentinelNode;
-import io.clusterjar.internal.EngineLimits;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.deployment.ClientViews;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.fault.NodeFaults;
+import io.clusterjar.internal.fault.Targets;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.simulation.plan.FaultCombinators;
-import io.clusterjar.internal.simulation.plan.FaultSelectors;
+import io.clusterjar.internal.simulation.plan.SelectorText;
+import io.clusterjar.internal.simulation.plan.TopologyCheck;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
 import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.simulation.plan.Topology;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the fault plans of one live deployment, one at a time, and keeps the latest. Thread-safe. */
 public final class ChaosController {
     private static final int REPAIR_NODE_TIMEOUTS = 20;
 
-    private final RedisDeployment deployment;
-    private final ClientViews views;
+    private final Deployment deployment;
     private volatile @Nullable ChaosRun latest;
     /** A run of an earlier test. Only its unreported error is still of interest. */
     private volatile @Nullable ChaosRun cleared;
 
-    public ChaosController(RedisDeployment deployment, ClientViews views) {
+    public ChaosController(Deployment deployment) {
         this.deployment = deployment;
-        this.views = views;
     }
 
     /** Generates, validates and starts a plan. */
     public Chaos start(ChaosSpec spec) {
-        Internals.checkOpen(deployment);
-        EngineLimits.requireEmbedded(deployment, "chaos(..)");
+        deployment.checkOpen();
+        deployment.requireEmbedded("chaos(..)");
         throwUnreported();
-        Topology topology = deployment.queryAtomically(this::topology);
-        FaultPlan plan = spec.faults().plan(spec.seed(), topology, spec.duration());
-        if (spec.faults() instanceof FaultPlan) {
-            plan.check(spec.duration());
-        }
+        Topology topology = deployment.query(this::topology);
+        FaultPlan plan = planOf(spec, topology);
         Duration repairLimit = Duration.ofMillis(REPAIR_NODE_TIMEOUTS * topology.nodeTimeoutMs())
                 .plusMinutes(1);
         ChaosRun[] started = new ChaosRun[1];
-        InternalCalls.atSafepoint(Internals.launcher(deployment), () -> {
+        deployment.atSafepoint(() -> {
             ChaosRun previous = latest;
             if (previous != null && previous.isActive()) {
-                throw InternalCalls.failure(previous.description() + " is still running; close or await it first");
+                throw new ClusterjarException(previous.description() + " is still running; close or await it first");
             }
             checkTargets(plan, topology);
             started[0] = new ChaosRun(deployment, spec, plan, repairLimit);
@@ -65,7 +58,7 @@ public final class ChaosController {
 
     /** Returns the current shape. If the masters have different numbers of replicas, the average is rounded down. */
     private Topology topology() {
-        boolean cluster = deployment instanceof EmbeddedCluster;
+        boolean cluster = deployment.topology().isCluster();
         long found = cluster
                 ? deployment.nodes().stream()
                         .filter(node -> node.isMaster() && !node.slots().isEmpty())
@@ -73,56 +66,83 @@ public final class ChaosController {
                         .distinct()
                         .count()
                 : deployment.nodes().stream()
-                        .filter(node -> Internals.managedNode(node).startRole().isMaster())
+                        .filter(node -> node.managedNode().startRole().isMaster())
                         .count();
         int masters = (int) Math.max(1, found);
-        int sentinels =
-                deployment instanceof EmbeddedSentinel redis ? redis.sentinels().size() : 0;
+        int sentinels = deployment.topology().sentinels().size();
         return new Topology(masters, deployment.nodes().size() / masters - 1, nodeTimeoutMs(), cluster, sentinels);
     }
 
     /** Returns the {@code down-after-milliseconds} of the sentinels, or else the {@code cluster-node-timeout}. */
     private long nodeTimeoutMs() {
-        List<SentinelNode> sentinels = deployment instanceof EmbeddedSentinel redis ? redis.sentinels() : List.of();
-        return sentinels.stream()
-                .filter(FaultCombinators::isUp)
-                .flatMap(node -> Internals.managedNode(node).sentinel().stateMachine().masters().stream())
+        return deployment.topology().sentinels().stream()
+                .filter(NodeFaults::isUp)
+                .flatMap(node -> node.managedNode().sentinel().stateMachine().masters().stream())
                 .map(master -> master.downAfterMs())
                 .findFirst()
-                .orElseGet(() -> Long.parseLong(
-                        Internals.managedNode(deployment.node(0)).initialParameter("cluster-node-timeout")));
+                .orElseGet(() ->
+                        Long.parseLong(deployment.node(0).managedNode().initialParameter("cluster-node-timeout")));
     }
 
     /** Rejects steps whose nodes or client views do not exist. */
     private void checkTargets(FaultPlan plan, Topology topology) {
         int nodes = deployment.nodes().size();
         int maxReplicas = topology.replicasPerMaster() + (topology.nodes() < nodes ? 1 : 0);
-        Topology exactNodes = new Topology(nodes, 0, topology.nodeTimeoutMs());
+        Topology largest = new Topology(
+                topology.masters(), maxReplicas, topology.nodeTimeoutMs(), topology.cluster(), topology.sentinels());
         for (FaultStep step : plan.steps()) {
-            FaultSelectors.of(step.fault()).stream()
-                    .flatMap(side -> (side instanceof Selector.Several all ? all.parts() : List.of(side)).stream())
-                    .filter(Selector.Nodes.class::isInstance)
-                    .flatMap(named -> named.trouble(exactNodes).stream())
-                    .findFirst()
-                    .ifPresent(reason -> {
-                        throw new IllegalArgumentException("step=" + step + ": " + reason);
-                    });
-            for (String client : step.fault().clientNames()) {
-                if (!views.exists(client)) {
+            FaultValue fault = FaultValue.of(step.fault());
+            for (String client : fault.clientNames()) {
+                if (!deployment.views().exists(client)) {
                     throw new IllegalArgumentException("step=" + step + ": client(" + client
                             + ") does not exist; call clientView(\"" + client + "\") before the plan starts");
                 }
             }
+            try {
+                TopologyCheck.problem(mapNodes(fault, this::positionOf), largest)
+                        .ifPresent(reason -> {
+                            throw new IllegalArgumentException(reason);
+                        });
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("step=" + step + ": " + e.getMessage(), e);
+            }
         }
-        plan.check(new Topology(
-                topology.masters(), maxReplicas, topology.nodeTimeoutMs(), topology.cluster(), topology.sentinels()));
+    }
+
+    /** A mix numbers the nodes by position, which differs from their names once a node has been removed. */
+    private FaultPlan planOf(ChaosSpec spec, Topology topology) {
+        if (spec.faults() instanceof FaultPlan plan) {
+            plan.check(spec.duration());
+            return plan;
+        }
+        UnaryOperator<Selector> byName = node -> Selector.nodes(
+                deployment.node(SelectorText.indexOf(node.toString())).name());
+        return FaultPlan.of(spec.faults().plan(spec.seed(), topology, spec.duration()).steps().stream()
+                .map(step -> new FaultStep(
+                        step.at(),
+                        step.lasting(),
+                        mapNodes(FaultValue.of(step.fault()), byName).spec()))
+                .toList());
+    }
+
+    private Selector positionOf(Selector node) {
+        return Selector.nodes(deployment
+                .nodes()
+                .indexOf(new Targets(deployment, false).servers(node).get(0)));
+    }
+
+    /** Returns the fault with each named node replaced. */
+    private static FaultValue mapNodes(FaultValue fault, UnaryOperator<Selector> mapper) {
+        return fault.withSelectors(selector -> SelectorText.union(SelectorText.singles(selector).stream()
+                .map(single -> single instanceof Selector.Nodes ? mapper.apply(single) : single)
+                .toList()));
     }
 
     /** Returns the latest run since the last reset, or throws. */
     public Chaos latest() {
         ChaosRun run = latest;
         if (run == null || !isCurrent(run)) {
-            throw InternalCalls.failure(
+            throw new ClusterjarException(
                     "No fault plan has been started: call chaos(faults), or add a chaos annotation to the test");
         }
         return run;
@@ -157,7 +177,7 @@ public final class ChaosController {
      * @param onReset runs instead if the deployment is reset in the meantime
      */
     public void scheduleRepair(Duration delay, Runnable step, Runnable onReset) {
-        Launcher launcher = Internals.launcher(deployment);
+        Launcher launcher = deployment.launcher();
         int resets = launcher.resets();
         ChaosRun run = latest;
         launcher.after(

@@ -1,21 +1,21 @@
 package io.clusterjar.internal.chaos;
 
-import io.clusterjar.Await;
+import io.clusterjar.ActiveFault;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.deployment.Waiter;
+import io.clusterjar.internal.fault.NodeFaults;
+import io.clusterjar.internal.fault.Targets;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.launch.Launcher;
-import io.clusterjar.internal.simulation.plan.FaultCombinators;
-import io.clusterjar.internal.simulation.plan.FaultSelectors;
 import io.clusterjar.internal.simulation.plan.PlanExecutor;
 import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.FaultStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class ChaosRun implements Chaos {
     private static final Duration REPAIR_POLL_PERIOD = Duration.ofMillis(100);
     private static final double MAX_WAIT_MS = (double) Duration.ofDays(365).toMillis();
 
-    private final RedisDeployment deployment;
+    private final Deployment deployment;
     private final Launcher launcher;
     private final ChaosSpec spec;
     private final FaultPlan plan;
@@ -41,7 +41,7 @@ final class ChaosRun implements Chaos {
     /** The clock speed, and the entry of this run in the fault registry. */
     private final List<Fault> registered = new ArrayList<>();
     /** The nodes that a disk fault of the plan may stop, or keep from restarting. */
-    private final List<ServerNode> diskTargets = new ArrayList<>();
+    private final List<Server> diskTargets = new ArrayList<>();
 
     private final AtomicReference<@Nullable Failure> unreported = new AtomicReference<>();
     private volatile boolean finished;
@@ -49,9 +49,9 @@ final class ChaosRun implements Chaos {
     private record Failure(String message, @Nullable Throwable cause) {}
 
     /** @param repairLimit the cluster time that repairs may take after the plan has ended */
-    ChaosRun(RedisDeployment deployment, ChaosSpec spec, FaultPlan plan, Duration repairLimit) {
+    ChaosRun(Deployment deployment, ChaosSpec spec, FaultPlan plan, Duration repairLimit) {
         this.deployment = deployment;
-        this.launcher = Internals.launcher(deployment);
+        this.launcher = deployment.launcher();
         this.spec = spec;
         this.plan = plan;
         this.repairLimit = repairLimit;
@@ -65,13 +65,9 @@ final class ChaosRun implements Chaos {
         if (spec.speed() != 1) {
             registered.add(deployment.clock().speed(spec.speed()));
         }
-        registered.add(Internals.faults(deployment)
-                .inject(
-                        NodeFault.Kind.CHAOS,
-                        null,
-                        description(),
-                        () -> executor.start(plan, spec.duration()),
-                        this::stop));
+        registered.add(deployment
+                .faultRegistry()
+                .inject(value(), null, () -> executor.start(plan, spec.duration()), this::stop));
         after(spec.duration(), this::stop);
     }
 
@@ -93,8 +89,9 @@ final class ChaosRun implements Chaos {
     }
 
     private void onInjected(FaultStep step, Fault fault) {
-        if (step.fault() instanceof FaultSpec.DiskTrouble disk) {
-            for (ServerNode node : FaultSelectors.resolveServers(disk.nodes(), deployment)) {
+        FaultValue value = FaultValue.of(step.fault());
+        if (value.type().target() == Target.DISK) {
+            for (Server node : new Targets(deployment, true).servers(value.selector("node"))) {
                 if (!diskTargets.contains(node)) {
                     diskTargets.add(node);
                 }
@@ -117,7 +114,7 @@ final class ChaosRun implements Chaos {
     }
 
     private void fail(String message, @Nullable Throwable cause) {
-        deployment.timeline().note("chaos failed: " + message);
+        deployment.note("chaos failed: " + message);
         Failure first = unreported.compareAndExchange(null, new Failure(message, cause));
         if (first != null && first.cause != null && cause != null && cause != first.cause) {
             first.cause.addSuppressed(cause);
@@ -151,9 +148,8 @@ final class ChaosRun implements Chaos {
 
     private void restartDiskTargets() {
         diskTargets.stream()
-                .filter(node ->
-                        !FaultCombinators.isUp(node) && deployment.servers().contains(node))
-                .forEach(FaultCombinators::restart);
+                .filter(node -> !NodeFaults.isUp(node) && deployment.servers().contains(node))
+                .forEach(NodeFaults::restart);
     }
 
     private void finish() {
@@ -165,7 +161,7 @@ final class ChaosRun implements Chaos {
     void throwUnreported() {
         Failure failure = unreported.getAndSet(null);
         if (failure != null) {
-            throw InternalCalls.failure("The fault plan failed: " + failure.message + "\n" + this, failure.cause);
+            throw new ClusterjarException("The fault plan failed: " + failure.message + "\n" + this, failure.cause);
         }
     }
 
@@ -198,8 +194,8 @@ final class ChaosRun implements Chaos {
                     Math.min(MAX_WAIT_MS, spec.duration().plus(repairLimit).toMillis() / speed);
             deployment
                     .await()
-                    .atMost(Await.DEFAULT_DEADLINE.plusMillis(expectedMs))
-                    .until("the fault plan to end", () -> !isActive());
+                    .atMost(Waiter.DEFAULT_TIMEOUT.plusMillis(expectedMs))
+                    .poll("the fault plan to end", () -> !isActive());
         }
         throwUnreported();
     }
@@ -219,7 +215,11 @@ final class ChaosRun implements Chaos {
 
     @Override
     public String description() {
-        return "chaos with seed " + spec.seed() + " for " + Durations.format(spec.duration());
+        return value().toString();
+    }
+
+    private FaultValue value() {
+        return FaultValue.of(ActiveFault.Kind.CHAOS, "seed", spec.seed(), "duration", spec.duration());
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.clusterjar.internal.chaos;
 
 import io.clusterjar.ChaosSpec;
+import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.simulation.plan.FaultStep;
 import java.math.BigDecimal;
+import java.util.stream.Collectors;
 
 /** Formats a run as the attributes of a chaos annotation, in Java syntax. */
 final class ChaosText {
@@ -14,12 +17,11 @@ final class ChaosText {
 
     static String attributes(ChaosSpec spec, FaultPlan plan) {
         long seed = spec.seed();
-        long durationMs = spec.duration().toMillis();
         String faults = spec.faults() instanceof FaultMix mix && plan.steps().size() > MAX_PRINTED_STEPS
                 ? mix.toString()
-                : plan.inOneLine();
+                : plan.steps().stream().map(FaultStep::toString).collect(Collectors.joining("; "));
         return "seed = " + seed + (seed == (int) seed ? "" : "L")
-                + ", duration = \"" + (durationMs % 1000 == 0 ? durationMs / 1000 + "s" : durationMs + "ms")
+                + ", duration = \"" + Durations.format(spec.duration())
                 + "\", speed = "
                 + BigDecimal.valueOf(spec.speed()).stripTrailingZeros().toPlainString()
                 + ", faults = \"" + faults.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ClusterClock;
 import io.clusterjar.Fault;
 import io.clusterjar.engine.port.time.Durations;
@@ -7,7 +8,7 @@ import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.runtime.ClusterTime;
 import io.clusterjar.runtime.RealTimeLimit;
@@ -95,12 +96,11 @@ public final class DefaultClusterClock implements ClusterClock {
         deployment.checkOpen();
         checkSpeed("factor", factor);
         deployment.requireEmbedded("speed(..)");
-        String description = "cluster time at " + factor + " times real time";
+        FaultValue value = FaultValue.of(Kind.SPEED, "factor", factor);
         FaultRegistry faults = deployment.faultRegistry();
         return factor == 1
-                ? faults.clear(NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(1))
-                : faults.inject(
-                        NodeFault.Kind.SPEED, null, description, () -> time.setSpeed(factor), () -> time.setSpeed(1));
+                ? faults.clear(value, null, () -> time.setSpeed(1))
+                : faults.inject(value, null, () -> time.setSpeed(factor), () -> time.setSpeed(1));
     }
 
     /** Throws {@link IllegalArgumentException} if the clock cannot run at this speed. */
@@ -120,19 +120,17 @@ public final class DefaultClusterClock implements ClusterClock {
     public Fault freeze() {
         deployment.checkOpen();
         deployment.requireEmbedded("freeze()");
-        return deployment
-                .faultRegistry()
-                .inject(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::freeze, time::unfreeze);
+        return deployment.faultRegistry().inject(FaultValue.of(Kind.FREEZE), null, time::freeze, time::unfreeze);
     }
 
     @Override
     public void unfreeze() {
         deployment.checkOpen();
-        deployment.faultRegistry().clear(NodeFault.Kind.FREEZE, null, "frozen cluster time", time::unfreeze);
+        deployment.faultRegistry().clear(FaultValue.of(Kind.FREEZE), null, time::unfreeze);
     }
 
     @Override
     public boolean isFrozen() {
-        return deployment.faultRegistry().find(NodeFault.Kind.FREEZE, null) != null;
+        return deployment.faultRegistry().find(Kind.FREEZE, null) != null;
     }
 }

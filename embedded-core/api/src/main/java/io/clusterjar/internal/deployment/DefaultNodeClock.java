@@ -1,11 +1,11 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeClock;
-import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.MachineFaults;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.time.Duration;
@@ -14,8 +14,6 @@ import java.util.Objects;
 
 /** The clock of one node. Skew and drift persist across restarts. */
 final class DefaultNodeClock implements NodeClock {
-    private static final double MAX_RATE = 100;
-
     private final Deployment deployment;
     private final Server node;
     private final ManagedNode managedNode;
@@ -39,12 +37,11 @@ final class DefaultNodeClock implements NodeClock {
         TimeLimits.checkMagnitude("difference", Objects.requireNonNull(difference, "difference"));
         MachineFaults machines = deployment.launcher().machineFaults();
         FaultRegistry faults = deployment.faultRegistry();
-        String description = "skew of " + node.name() + " by " + Durations.format(difference);
+        FaultValue value = FaultValue.ofNode(Kind.SKEW, node.name(), "offset", difference);
         Runnable heal = () -> machines.skew(managedNode, Duration.ZERO);
         return difference.isZero()
-                ? faults.clear(NodeFault.Kind.SKEW, node, description, heal)
-                : faults.inject(
-                        NodeFault.Kind.SKEW, node, description, () -> machines.skew(managedNode, difference), heal);
+                ? faults.clear(value, node, heal)
+                : faults.inject(value, node, () -> machines.skew(managedNode, difference), heal);
     }
 
     @Override
@@ -56,16 +53,13 @@ final class DefaultNodeClock implements NodeClock {
     public Fault drift(double rate) {
         deployment.checkOpen();
         deployment.requireEmbedded("drift(..)");
-        if (!(rate > 0 && rate <= MAX_RATE)) {
-            throw new IllegalArgumentException("rate=" + rate + " must be greater than 0 and at most " + MAX_RATE);
-        }
         MachineFaults machines = deployment.launcher().machineFaults();
         FaultRegistry faults = deployment.faultRegistry();
-        String description = "drift of " + node.name() + " at rate " + rate;
+        FaultValue value = FaultValue.ofNode(Kind.DRIFT, node.name(), "rate", rate);
         Runnable heal = () -> machines.drift(managedNode, 1);
         return rate == 1
-                ? faults.clear(NodeFault.Kind.DRIFT, node, description, heal)
-                : faults.inject(NodeFault.Kind.DRIFT, node, description, () -> machines.drift(managedNode, rate), heal);
+                ? faults.clear(value, node, heal)
+                : faults.inject(value, node, () -> machines.drift(managedNode, rate), heal);
     }
 
     @Override

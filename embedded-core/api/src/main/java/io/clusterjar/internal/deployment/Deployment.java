@@ -42,18 +42,17 @@ public final class Deployment {
     private final FaultRegistry faultRegistry;
     private final NodeController nodeController;
     private final ClientViews views;
+    private final ChaosController chaos = new ChaosController(this);
     private final ClusterClock clock;
     private final DeploymentTopology topology;
     private final List<HeldMigration> heldMigrations = new CopyOnWriteArrayList<>();
     private volatile @Nullable ControlPlane controlPlane;
 
-    // Until the chaos and report packages take a Deployment.
+    // Until the report package takes a Deployment.
     private volatile @Nullable Object handle;
-    private volatile @Nullable ChaosController chaos;
 
-    public void attach(Object newHandle, ChaosController controller) {
+    public void attach(Object newHandle) {
         handle = newHandle;
-        chaos = controller;
     }
 
     public Object handle() {
@@ -61,7 +60,7 @@ public final class Deployment {
     }
 
     public ChaosController chaos() {
-        return Objects.requireNonNull(chaos);
+        return chaos;
     }
 
     public Deployment(Launcher launcher, Function<Deployment, DeploymentTopology> topologyOf) {
@@ -258,7 +257,7 @@ public final class Deployment {
     /** Returns true if no network fault is active. */
     public boolean isNetworkHealthy() {
         for (FaultRegistry.Entry entry : faultRegistry.active()) {
-            if (entry.category().isNetwork()) {
+            if (entry.target().isNetwork()) {
                 return false;
             }
         }

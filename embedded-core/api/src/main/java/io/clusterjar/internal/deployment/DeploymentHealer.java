@@ -1,7 +1,7 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.Fault;
-import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.spec.Target;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,7 +16,7 @@ public final class DeploymentHealer {
     public static void healAll(Deployment deployment, boolean keepClock) {
         deployment.checkOpen();
         deployment.nodeController().healAll(keepClock);
-        List<? extends Fault> migrations = deployment.faultRegistry().active(Category.MIGRATION);
+        List<? extends Fault> migrations = deployment.faultRegistry().activeOn(Target.MIGRATION);
         if (!migrations.isEmpty()) {
             // A restarted master can keep its FAIL flag for two node timeouts, and a frozen clock never ends that.
             if (!keepClock || deployment.usesRedisServer()) {

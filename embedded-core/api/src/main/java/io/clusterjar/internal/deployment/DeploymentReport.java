@@ -1,12 +1,12 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.ProcessExit;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.FaultRegistry.Category;
-import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.report.ClockOffsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -116,17 +116,19 @@ public final class DeploymentReport {
         List<String> all = new ArrayList<>();
         deployment.launcher().ifOpen(() -> {
             registry.active().stream()
-                    .filter(entry -> entry.category().isNetwork())
+                    .filter(entry -> entry.target().isNetwork())
                     .forEach(entry -> all.add(entry.fault().description()));
-            registry.active(Category.NODE).forEach(fault -> all.add(fault.description()));
+            registry.active().stream()
+                    .filter(entry -> !entry.target().isNetwork() && entry.target() != Target.MIGRATION)
+                    .forEach(entry -> all.add(entry.fault().description()));
             for (Server node : deployment.servers()) {
                 if (!node.isRunning()
-                        && registry.find(NodeFault.Kind.PAUSE, node) == null
-                        && registry.find(NodeFault.Kind.CRASH, node) == null) {
+                        && registry.find(ActiveFault.Kind.PAUSE, node) == null
+                        && registry.find(ActiveFault.Kind.CRASH, node) == null) {
                     all.add(node.name() + " is " + node.stateText());
                 }
             }
-            registry.active(Category.MIGRATION).forEach(fault -> all.add(fault.description()));
+            registry.activeOn(Target.MIGRATION).forEach(fault -> all.add(fault.description()));
         });
         return all;
     }

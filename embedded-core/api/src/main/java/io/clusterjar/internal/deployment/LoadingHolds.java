@@ -1,10 +1,12 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.Fault;
 import io.clusterjar.LoadCause;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.util.ArrayList;
@@ -84,9 +86,8 @@ public final class LoadingHolds {
                 node.name() + " held in LOADING " + (cause == LoadCause.RESTART ? "after a restart" : "in a full sync");
         return new NodeFault(
                         faults,
-                        NodeFault.Kind.LOADING,
+                        FaultValue.ofNode(Kind.LOADING, node.name(), "cause", cause),
                         node,
-                        description,
                         () -> release(node),
                         () -> controller.awaitLoaded(node))
                 .inject(() -> {
@@ -118,7 +119,7 @@ public final class LoadingHolds {
         ManagedNode managedNode = node.managedNode();
         held.remove(node);
         managedNode.setLoadHeld(false);
-        faults.unregister(NodeFault.Kind.LOADING, node);
+        faults.unregister(Kind.LOADING, node);
         controller.note(node, node.name() + " released from LOADING");
         if (node.isRunning()) {
             launcher.lifecycle()

@@ -1,15 +1,15 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
 import io.clusterjar.StartFailedException;
-import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.timeline.EventKind;
@@ -93,23 +93,21 @@ public final class NodeController implements Resettable {
     }
 
     public Fault pause(Server node) {
+        return pause(node, FaultValue.ofNode(Kind.PAUSE, node.name()));
+    }
+
+    private Fault pause(Server node, FaultValue value) {
         requireManaged(node, "pause()");
         return faults.inject(
-                NodeFault.Kind.PAUSE,
-                node,
-                "pause of " + node.name(),
-                () -> launcher.lifecycle().pause(node.managedNode()),
-                () -> launcher.lifecycle().resume(node.managedNode()));
+                value, node, () -> launcher.lifecycle().pause(node.managedNode()), () -> launcher.lifecycle()
+                        .resume(node.managedNode()));
     }
 
     public Fault pause(Server node, Duration duration) {
         deployment.checkOpen();
-        if (duration.isNegative() || duration.isZero()) {
-            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be positive");
-        }
-        TimeLimits.checkMagnitude("duration", duration);
+        FaultValue value = FaultValue.ofNode(Kind.PAUSE, node.name(), "duration", duration);
         return deployment.callAtSafepoint(() -> {
-            Fault fault = pause(node);
+            Fault fault = pause(node, value);
             launcher.after(duration, fault::close);
             return fault;
         });
@@ -119,7 +117,7 @@ public final class NodeController implements Resettable {
         deployment.checkOpen();
         deployment.atSafepoint(() -> {
             launcher.lifecycle().resume(node.managedNode());
-            faults.unregister(NodeFault.Kind.PAUSE, node);
+            faults.unregister(Kind.PAUSE, node);
         });
     }
 
@@ -129,13 +127,13 @@ public final class NodeController implements Resettable {
             deployment.requireEmbedded("crash(POWER_LOSS)");
         }
         return deployment.callAtSafepoint(() -> {
-            NodeFault existing = faults.find(NodeFault.Kind.CRASH, node);
+            NodeFault existing = faults.find(Kind.CRASH, node);
             return existing == null ? newCrash(node, mode) : existing;
         });
     }
 
     private Fault newCrash(Server node, CrashMode mode) {
-        NodeFault fault = crashFault(node, mode == CrashMode.PROCESS ? "crash of " : "power loss of ");
+        NodeFault fault = crashFault(node, mode);
         if (node.state() == NodeState.DOWN) {
             return fault; // already down
         }
@@ -144,32 +142,26 @@ public final class NodeController implements Resettable {
                 case PROCESS -> launcher.lifecycle().crash(node.managedNode());
                 case POWER_LOSS -> launcher.lifecycle().losePower(node.managedNode());
             }
-            faults.unregister(NodeFault.Kind.PAUSE, node);
+            faults.unregister(Kind.PAUSE, node);
         });
     }
 
     /** Creates an inactive fault that restarts the node when it is healed. */
-    private NodeFault crashFault(Server node, String prefix) {
-        return new NodeFault(
-                faults,
-                NodeFault.Kind.CRASH,
-                node,
-                prefix + node.name(),
-                () -> start(node, false),
-                () -> awaitLoaded(node));
+    private NodeFault crashFault(Server node, CrashMode mode) {
+        FaultValue value = FaultValue.ofNode(Kind.CRASH, node.name(), "powerLoss", mode == CrashMode.POWER_LOSS);
+        return new NodeFault(faults, value, node, () -> start(node, false), () -> awaitLoaded(node));
     }
 
     /** Registers a crash caused by a request fault. Called on the node's event loop. */
     private void onKilled(Server node) {
-        launcher.ifOpen(
-                () -> crashFault(node, "crash of ").inject(() -> faults.unregister(NodeFault.Kind.PAUSE, node)));
+        launcher.ifOpen(() -> crashFault(node, CrashMode.PROCESS).inject(() -> faults.unregister(Kind.PAUSE, node)));
     }
 
     public void stop(Server node) {
         requireManaged(node, "stop()");
         deployment.atSafepoint(() -> {
             launcher.lifecycle().stop(node.managedNode());
-            faults.unregister(NodeFault.Kind.PAUSE, node);
+            faults.unregister(Kind.PAUSE, node);
         });
     }
 
@@ -249,8 +241,8 @@ public final class NodeController implements Resettable {
 
     /** Unregisters the node's pause and crash faults. */
     public void clearProcessFaults(Server node) {
-        faults.unregister(NodeFault.Kind.PAUSE, node);
-        faults.unregister(NodeFault.Kind.CRASH, node);
+        faults.unregister(Kind.PAUSE, node);
+        faults.unregister(Kind.CRASH, node);
     }
 
     /** Heals all faults except paused migrations. If nodes cannot start, it starts the others and then throws. */

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
 import io.clusterjar.OldAddress;
@@ -7,13 +8,13 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NodeFault;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.runtime.VacatedAddresses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -46,9 +47,8 @@ public final class Relocations {
 
     /** Restarts a node on a free port. */
     public Fault move(Server node, OldAddress oldAddress) {
-        String description = "new address of " + node.name() + " (old address "
-                + oldAddress.name().toLowerCase(Locale.ROOT) + ")";
-        return relocate(List.of(node), description, () -> {
+        FaultValue value = FaultValue.ofNode(Kind.ADDRESS, node.name(), "oldAddress", oldAddress);
+        return relocate(List.of(node), value, () -> {
             Address old = leave(node, oldAddress == OldAddress.SILENT);
             node.managedNode().addresses().moveTo(old.withPort(0));
         });
@@ -59,26 +59,26 @@ public final class Relocations {
         if (successor == node) {
             throw new IllegalArgumentException("successor=" + successor + " must be another node");
         }
-        String description = "new address of " + node.name() + " (old address taken by " + successor.name() + ")";
-        return relocate(List.of(node, successor), description, () -> {
+        FaultValue value = FaultValue.ofNode(Kind.ADDRESS, node.name(), "successor", successor.name());
+        return relocate(List.of(node, successor), value, () -> {
             Address old = leave(node, false);
             node.managedNode().addresses().moveTo(old.withPort(0));
             leave(successor, false);
             assign(successor, old);
             if (originals.containsKey(successor)) {
-                register(List.of(successor), successor.name() + " at the old address of " + node.name());
+                register(List.of(successor), FaultValue.ofNode(Kind.ADDRESS, successor.name()));
             }
         });
     }
 
-    private Fault relocate(List<Server> nodes, String description, Runnable changeAddresses) {
+    private Fault relocate(List<Server> nodes, FaultValue value, Runnable changeAddresses) {
         deployment.checkOpen();
         deployment.requireEmbedded("restartAtNewAddress(..)");
         Fault fault = deployment.callAtSafepoint(() -> {
             nodes.forEach(this::requireMovable);
             changeAddresses.run();
-            Fault registered = register(nodes, description);
-            controller.note(nodes.get(0), description);
+            Fault registered = register(nodes, value);
+            controller.note(nodes.get(0), value.toString());
             controller.startAll(nodes);
             return registered;
         });
@@ -102,7 +102,7 @@ public final class Relocations {
     }
 
     /** Registers a fault on the first node that returns all of them when it is closed. */
-    private Fault register(List<Server> nodes, String description) {
+    private Fault register(List<Server> nodes, FaultValue value) {
         List<Server> restarted = new ArrayList<>();
         Runnable heal = () -> {
             List<Server> stopped = stopAndReturn(nodes);
@@ -111,8 +111,7 @@ public final class Relocations {
         };
         Runnable awaitHealed =
                 () -> launcher.query(() -> List.copyOf(restarted)).forEach(controller::awaitLoaded);
-        return new NodeFault(faults, NodeFault.Kind.ADDRESS, nodes.get(0), description, heal, awaitHealed)
-                .inject(nodes, () -> {});
+        return new NodeFault(faults, value, nodes.get(0), heal, awaitHealed).inject(() -> {});
     }
 
     /** Stops a node with its data saved, and returns the address that it leaves. */
@@ -132,7 +131,7 @@ public final class Relocations {
         vacated.assign(node.name(), address);
         launcher.lifecycle().assignAddress(node.managedNode(), address);
         if (originals.remove(node, address)) {
-            faults.unregister(NodeFault.Kind.ADDRESS, node);
+            faults.unregister(Kind.ADDRESS, node);
         }
     }
 

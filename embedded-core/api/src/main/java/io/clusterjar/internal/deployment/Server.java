@@ -1,5 +1,6 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeClock;
@@ -14,7 +15,6 @@ import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.internal.InternalCalls;
-import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.Versions;
@@ -106,7 +106,7 @@ public final class Server {
 
     /** Returns true if the server is down and no active crash fault stopped it. */
     public boolean isDownWithoutFault() {
-        return state() == NodeState.DOWN && deployment.faultRegistry().find(NodeFault.Kind.CRASH, this) == null;
+        return state() == NodeState.DOWN && deployment.faultRegistry().find(ActiveFault.Kind.CRASH, this) == null;
     }
 
     /**

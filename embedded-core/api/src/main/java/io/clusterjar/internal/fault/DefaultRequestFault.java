@@ -12,6 +12,7 @@ public final class DefaultRequestFault extends NetworkFault implements RequestFa
         this.rule = rule;
     }
 
+    @Override
     public InstalledRule rule() {
         return rule;
     }

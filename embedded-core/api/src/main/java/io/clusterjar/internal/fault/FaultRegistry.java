@@ -1,9 +1,14 @@
 package io.clusterjar.internal.fault;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.Fault;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.runtime.virtualnet.Endpoints;
+import io.clusterjar.runtime.virtualnet.Links;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -11,31 +16,47 @@ import org.jspecify.annotations.Nullable;
 
 /** The active faults of one deployment. Modified only at safepoints; readable from any thread. */
 public final class FaultRegistry {
-    /** The groups of faults, in listing order. */
-    public enum Category {
-        LINK,
-        MESSAGE,
-        REQUEST,
-        TCP,
-        NODE,
-        MIGRATION;
-
-        /** Returns true if {@link FaultRegistry#healNetwork} heals these faults. */
-        public boolean isNetwork() {
-            return this != NODE && this != MIGRATION;
-        }
-    }
-
     /**
      * A registered fault.
      *
      * @param id unique within the deployment and never reused, even after a reset
+     * @param value the description, with resolved selectors
+     * @param links the affected links, or null if this is not a link, message or request fault
      * @param injectedAtNs a reading of the timeline recorder's clock
      */
-    public record Entry(long id, Category category, Fault fault, FaultScope scope, long injectedAtNs) {}
+    public record Entry(
+            long id,
+            FaultValue value,
+            Fault fault,
+            @Nullable Links links,
+            long injectedAtNs) {
+        public Target target() {
+            return value.type().target();
+        }
+
+        /** See {@link ActiveFault#sideA}. */
+        public List<String> sideA() {
+            return links != null
+                    ? names(links.from())
+                    : value.selectors().stream()
+                            .flatMap(nodes -> Targets.named(nodes).stream())
+                            .toList();
+        }
+
+        /** See {@link ActiveFault#sideB}. */
+        public List<String> sideB() {
+            return links == null ? List.of() : names(links.to());
+        }
+
+        private static List<String> names(Endpoints endpoints) {
+            return endpoints.isAllBut()
+                    ? List.of()
+                    : endpoints.names().stream().map(Targets::publicName).toList();
+        }
+    }
 
     private final Launcher launcher;
-    /** Sorted by category, then by age. Some faults may be inactive, such as the pause of a node that has exited. */
+    /** Oldest first. Some faults may be inactive, such as the pause of a node that has exited. */
     private volatile List<Entry> entries = List.of();
 
     private long lastId;
@@ -53,36 +74,26 @@ public final class FaultRegistry {
      *
      * @param injection returns the fault; must change nothing if it throws
      */
-    public <T extends Fault> T inject(Category category, FaultScope scope, Supplier<T> injection) {
+    public <T extends Fault> T inject(FaultValue value, @Nullable Links links, Supplier<T> injection) {
         List<T> injected = new ArrayList<>(1);
         InternalCalls.atSafepoint(launcher, () -> {
-            launcher.recorder().setNextFaultId(scope.links() == null ? 0 : lastId + 1);
+            launcher.recorder().setNextFaultId(links == null ? 0 : lastId + 1);
             try {
                 injected.add(injection.get());
             } finally {
                 launcher.recorder().setNextFaultId(0);
             }
+            Entry entry = new Entry(
+                    ++lastId, value, injected.get(0), links, launcher.recorder().nowNs());
             List<Entry> all = new ArrayList<>(entries);
-            int index = all.size();
-            while (index > 0 && all.get(index - 1).category.compareTo(category) > 0) {
-                index--;
-            }
-            all.add(
-                    index,
-                    new Entry(
-                            ++lastId,
-                            category,
-                            injected.get(0),
-                            scope,
-                            launcher.recorder().nowNs()));
+            all.add(entry);
             entries = all;
-            boolean controlsClock = injected.get(0) instanceof NodeFault fault && fault.controlsClusterClock();
             launcher.recorder()
                     .faultHistory()
                     .onInjected(
-                            new RecordedFault(injected.get(0)),
-                            controlsClock ? 0 : lastId,
-                            scope.a(),
+                            new RecordedFault(entry.fault),
+                            entry.target() == Target.CLUSTER_CLOCK ? 0 : entry.id,
+                            entry.sideA(),
                             launcher.recorder().sinceStartNs());
         });
         return injected.get(0);
@@ -103,7 +114,7 @@ public final class FaultRegistry {
                 .onHealed(new RecordedFault(fault), launcher.recorder().sinceStartNs());
     }
 
-    /** Returns the active faults by category, each oldest first. Empty once the deployment is closed. */
+    /** Returns the active faults, oldest first. Empty once the deployment is closed. */
     public List<Entry> active() {
         List<Entry> active = new ArrayList<>();
         for (Entry entry : entries) {
@@ -114,11 +125,11 @@ public final class FaultRegistry {
         return active;
     }
 
-    /** Returns the active faults of one category, oldest first. */
-    public List<Fault> active(Category category) {
+    /** Returns the active faults that have one of the targets, oldest first. */
+    public List<Fault> activeOn(Target... targets) {
         List<Fault> active = new ArrayList<>();
         for (Entry entry : active()) {
-            if (entry.category == category) {
+            if (List.of(targets).contains(entry.target())) {
                 active.add(entry.fault);
             }
         }
@@ -143,14 +154,11 @@ public final class FaultRegistry {
 
     /** Heals request faults, then all link and message faults together, then TCP faults. Called at a safepoint. */
     public void healNetwork() {
-        active(Category.REQUEST).forEach(Fault::close);
-        active(Category.LINK).forEach(this::recordHealed);
-        active(Category.MESSAGE).forEach(this::recordHealed);
+        activeOn(Target.REQUESTS).forEach(Fault::close);
+        List<Fault> rules = activeOn(Target.PARTITION, Target.LINKS, Target.MESSAGES);
         launcher.runtime().network().heal();
-        List<Entry> all = new ArrayList<>(entries);
-        all.removeIf(entry -> entry.category == Category.LINK || entry.category == Category.MESSAGE);
-        entries = all;
-        active(Category.TCP).forEach(Fault::close);
+        rules.forEach(this::remove);
+        activeOn(Target.NETWORK).forEach(Fault::close);
     }
 
     // ---- node faults
@@ -162,22 +170,21 @@ public final class FaultRegistry {
      * @param action injects the fault; must change nothing if it throws
      * @param heal reverts the fault
      */
-    public Fault inject(
-            NodeFault.Kind kind, @Nullable Server node, String description, Runnable action, Runnable heal) {
-        return new NodeFault(this, kind, node, description, heal, null).inject(action);
+    public Fault inject(FaultValue value, @Nullable Server node, Runnable action, Runnable heal) {
+        return new NodeFault(this, value, node, heal, null).inject(action);
     }
 
     /** Heals any fault of this kind and returns an inactive fault, for callers that set the default value. */
-    public Fault clear(NodeFault.Kind kind, @Nullable Server node, String description, Runnable heal) {
+    public Fault clear(FaultValue value, @Nullable Server node, Runnable heal) {
         InternalCalls.atSafepoint(launcher, () -> {
             heal.run();
-            unregister(kind, node);
+            unregister(value.kind(), node);
         });
-        return new NodeFault(this, kind, node, description, heal, null);
+        return new NodeFault(this, value, node, heal, null);
     }
 
     /** Unregisters a node fault that was healed by other means. Must be called at a safepoint. */
-    public void unregister(NodeFault.Kind kind, @Nullable Server node) {
+    public void unregister(ActiveFault.Kind kind, @Nullable Server node) {
         for (Entry entry : entries) {
             if (entry.fault instanceof NodeFault fault && fault.matches(kind, node)) {
                 fault.unregister();
@@ -185,18 +192,21 @@ public final class FaultRegistry {
         }
     }
 
-    /** Heals the node faults that do not affect a process. Must be called at a safepoint. */
+    /** Heals disk and clock faults, operations and a running plan. Must be called at a safepoint. */
     public void healDisksAndClocks(boolean keepClusterClock) {
-        for (Fault fault : active(Category.NODE)) {
-            NodeFault nodeFault = (NodeFault) fault;
-            if (!nodeFault.affectsProcess() && !(keepClusterClock && nodeFault.controlsClusterClock())) {
-                fault.close();
+        for (Entry entry : entries) {
+            Target target = entry.target();
+            boolean kept = target == Target.NODE
+                    || target == Target.MIGRATION
+                    || (keepClusterClock && target == Target.CLUSTER_CLOCK);
+            if (!kept && !target.isNetwork()) {
+                entry.fault.close();
             }
         }
     }
 
     /** Returns the active node fault with this kind and node, or null. */
-    public @Nullable NodeFault find(NodeFault.Kind kind, @Nullable Server node) {
+    public @Nullable NodeFault find(ActiveFault.Kind kind, @Nullable Server node) {
         for (Entry entry : entries) {
             if (entry.fault instanceof NodeFault fault && fault.matches(kind, node) && fault.isActive()) {
                 return fault;

@@ -14,6 +14,10 @@ public class NetworkFault implements Fault {
         this.rule = rule;
     }
 
+    public InjectedFault rule() {
+        return rule;
+    }
+
     /** Runs an action at a safepoint, unless the deployment is closed. */
     public final void ifOpen(Runnable action) {
         registry.launcher().ifOpen(action);

@@ -4,40 +4,15 @@ import io.clusterjar.ActiveFault;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
 import io.clusterjar.internal.deployment.Server;
-import io.clusterjar.internal.fault.FaultRegistry.Category;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.ManagedNode;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A process, disk, clock or kernel fault, registered in {@link FaultRegistry}. */
+/** A process, disk, clock or kernel fault in {@link FaultRegistry}. At most one of each kind is active per node. */
 public final class NodeFault implements Fault {
-    /** At most one fault of each kind is active per node. */
-    public enum Kind {
-        PAUSE(ActiveFault.Kind.PAUSE),
-        CRASH(ActiveFault.Kind.CRASH),
-        FSYNC(ActiveFault.Kind.FAIL_FSYNC),
-        FULL_DISK(ActiveFault.Kind.FULL_DISK),
-        SLOW_DISK(ActiveFault.Kind.SLOW_DISK),
-        SKEW(ActiveFault.Kind.SKEW),
-        DRIFT(ActiveFault.Kind.DRIFT),
-        SPEED(ActiveFault.Kind.SPEED),
-        FREEZE(ActiveFault.Kind.FREEZE),
-        CHAOS(ActiveFault.Kind.CHAOS),
-        TCP_RETRIES(ActiveFault.Kind.TCP_RETRIES),
-        ADDRESS(ActiveFault.Kind.ADDRESS),
-        LOADING(ActiveFault.Kind.LOADING);
-
-        private final ActiveFault.Kind listedAs;
-
-        Kind(ActiveFault.Kind listedAs) {
-            this.listedAs = listedAs;
-        }
-    }
-
     private final FaultRegistry registry;
-    private final Kind kind;
+    private final FaultValue value;
     private final @Nullable Server node;
-    private final String description;
     private final Runnable heal;
     private final @Nullable Runnable awaitHealed;
     private volatile boolean active;
@@ -51,15 +26,13 @@ public final class NodeFault implements Fault {
      */
     public NodeFault(
             FaultRegistry registry,
-            Kind kind,
+            FaultValue value,
             @Nullable Server node,
-            String description,
             Runnable heal,
             @Nullable Runnable awaitHealed) {
         this.registry = registry;
-        this.kind = kind;
+        this.value = value;
         this.node = node;
-        this.description = description;
         this.heal = heal;
         this.awaitHealed = awaitHealed;
     }
@@ -70,16 +43,9 @@ public final class NodeFault implements Fault {
      * @param action injects the fault; must change nothing if it throws
      */
     public Fault inject(Runnable action) {
-        return inject(node == null ? List.of() : List.of(node), action);
-    }
-
-    /** Like {@link #inject(Runnable)}, for a fault that affects other nodes besides its own. */
-    public Fault inject(List<Server> affected, Runnable action) {
-        FaultScope scope = FaultScope.ofNodes(
-                kind.listedAs, affected.stream().map(Server::name).toList());
-        return registry.inject(kind == Kind.TCP_RETRIES ? Category.TCP : Category.NODE, scope, () -> {
+        return registry.inject(value, null, () -> {
             action.run();
-            registry.unregister(kind, node);
+            registry.unregister(value.kind(), node);
             active = true;
             return this;
         });
@@ -91,17 +57,8 @@ public final class NodeFault implements Fault {
         registry.remove(this);
     }
 
-    boolean matches(Kind otherKind, @Nullable Server otherNode) {
-        return kind == otherKind && node == otherNode;
-    }
-
-    boolean controlsClusterClock() {
-        return kind == Kind.FREEZE || kind == Kind.SPEED;
-    }
-
-    /** Returns whether healing this fault resumes, starts or restarts the node's process. */
-    boolean affectsProcess() {
-        return kind == Kind.PAUSE || kind == Kind.CRASH || kind == Kind.ADDRESS || kind == Kind.LOADING;
+    boolean matches(ActiveFault.Kind otherKind, @Nullable Server otherNode) {
+        return value.kind() == otherKind && node == otherNode;
     }
 
     /** Also checks the node's state, because a node can exit on its own while it is paused. */
@@ -110,7 +67,7 @@ public final class NodeFault implements Fault {
         return active
                 && !registry.launcher().isClosed()
                 && (node == null
-                        || switch (kind) {
+                        || switch (value.kind()) {
                             case PAUSE ->
                                 node.managedNode().state() == ManagedNode.State.PAUSED; // excludes DEBUG SLEEP
                             case CRASH -> node.state() == NodeState.DOWN;
@@ -134,11 +91,11 @@ public final class NodeFault implements Fault {
 
     @Override
     public String description() {
-        return description;
+        return value.toString();
     }
 
     @Override
     public String toString() {
-        return description;
+        return value.toString();
     }
 }

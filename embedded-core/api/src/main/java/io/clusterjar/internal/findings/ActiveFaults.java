@@ -1,7 +1,6 @@
 package io.clusterjar.internal.findings;
 
 import io.clusterjar.internal.timeline.EventKind;
-import io.clusterjar.internal.timeline.FaultNames;
 import io.clusterjar.internal.timeline.FaultSpan;
 import io.clusterjar.internal.timeline.RecordedEvent;
 import io.clusterjar.internal.timeline.Recording;
@@ -34,8 +33,8 @@ final class ActiveFaults {
             if (span.startNs() <= atNs && (span.endNs() < 0 || atNs <= span.endNs())) {
                 boolean named = isNamed(span.links().from(), node)
                         || isNamed(span.links().to(), node);
-                own = named ? FaultNames.shorten(span.description()) : own;
-                other = FaultNames.shorten(span.description());
+                own = named ? span.description() : own;
+                other = span.description();
             }
         }
         return !own.isEmpty() ? own : !other.isEmpty() ? other : outageAt(atNs, node);
@@ -63,7 +62,7 @@ final class ActiveFaults {
             if (event.atNs() <= atNs && !event.laneName().equals(node)) {
                 active.remove(event.laneName());
                 if (event.kind() == EventKind.CRASHED || event.kind() == EventKind.PAUSED) {
-                    String kind = event.kind() == EventKind.CRASHED ? "crash of " : "pause of ";
+                    String kind = event.kind() == EventKind.CRASHED ? "crash " : "pause ";
                     active.put(event.laneName(), kind + event.laneName());
                 }
             }

@@ -5,7 +5,6 @@ import io.clusterjar.internal.deployment.DeploymentReport;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.report.Section.Item;
 import io.clusterjar.internal.timeline.FaultHistory;
-import io.clusterjar.internal.timeline.FaultNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -86,7 +85,7 @@ public final class DeploymentSummary {
                     : entry.endNs() < 0 ? ", ended" : ", healed at " + ReportText.seconds(entry.endNs());
             String line = "at " + ReportText.seconds(entry.startNs())
                     + (entry.fault() instanceof FaultHistory.Failover ? "" : end) + ": "
-                    + FaultNames.shorten(entry.fault().description());
+                    + entry.fault().description();
             items.add(new Item(line, items.size() + (isActive ? entries.size() : 0)));
             active += isActive ? 1 : 0;
         }

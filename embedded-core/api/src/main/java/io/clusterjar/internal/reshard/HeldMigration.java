@@ -6,8 +6,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Resettable;
 import io.clusterjar.internal.deployment.Server;
-import io.clusterjar.internal.fault.FaultRegistry;
-import io.clusterjar.internal.fault.FaultScope;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +51,9 @@ public final class HeldMigration implements Resettable {
     }
 
     public void register() {
-        FaultScope scope = FaultScope.ofNodes(ActiveFault.Kind.MIGRATION, List.of(target.name()));
-        cluster.faultRegistry().inject(FaultRegistry.Category.MIGRATION, scope, () -> fault);
+        FaultValue value = FaultValue.ofNode(
+                ActiveFault.Kind.MIGRATION, target.name(), "slot", slots.get(0), "count", slots.size());
+        cluster.faultRegistry().inject(value, null, () -> fault);
         cluster.heldMigrations().add(this);
         cluster.addResettable(this);
     }

@@ -241,7 +241,7 @@ public final class AsciiTimeline {
         long id = faultIds.getOrDefault(event.a(), 0L);
         return (id == 0 ? "network outage" : "fault " + id)
                 + (event.kind() == EventKind.FAULT_BEGUN ? " begins: " : " ends, " + event.b() + " packets blocked: ")
-                + FaultNames.shorten(event.text());
+                + event.text();
     }
 
     private String text() {

@@ -1,8 +1,11 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.util.TextHash;
-import io.clusterjar.internal.simulation.plan.FaultSelectors;
+import io.clusterjar.internal.fault.spec.FaultSyntax;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.simulation.plan.TopologyCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,8 +17,8 @@ import java.util.stream.Collectors;
 /**
  * An immutable schedule of faults, ordered by start time. Steps are independent, so any of them can be removed.
  *
- * <p>The text form has one step per line, such as {@code @5000+20000 cut node-1,client(inside) rest}. See
- * {@link FaultText} for the faults and {@link Selector} for their targets.
+ * <p>The text form has one step per line, such as {@code @5s+20s isolate node-1,client(inside)}. See
+ * {@link FaultSpec} for the faults and {@link Selector} for their targets.
  *
  * @since 0.1.0
  */
@@ -50,9 +53,10 @@ public final class FaultPlan implements FaultSource {
      */
     public static FaultPlan parse(String text) {
         Objects.requireNonNull(text, "text");
-        return of(text.lines()
+        return of(text.replaceFirst("^\ufeff", "")
+                .lines()
                 .filter(line -> !line.strip().startsWith("#"))
-                .flatMap(line -> Arrays.stream(line.split(";")))
+                .flatMap(line -> FaultSyntax.split(line, ";").stream())
                 .map(String::trim)
                 .filter(step -> !step.isEmpty())
                 .map(FaultStep::parse)
@@ -79,7 +83,7 @@ public final class FaultPlan implements FaultSource {
     public void check(Topology topology) {
         Objects.requireNonNull(topology, "topology");
         for (FaultStep step : steps) {
-            step.fault().trouble(topology).ifPresent(reason -> {
+            TopologyCheck.problem(FaultValue.of(step.fault()), topology).ifPresent(reason -> {
                 throw new IllegalArgumentException("step=" + step + ": " + reason);
             });
         }
@@ -97,9 +101,9 @@ public final class FaultPlan implements FaultSource {
                 throw new IllegalArgumentException("step=" + step + " would never start: the fault phase ends after "
                         + Durations.format(duration) + "; increase the duration or start the step earlier");
             }
-            if (step.fault() instanceof FaultSpec.Partition cut && cut.a().equals(cut.b())
-                    || step.fault() instanceof FaultSpec.Bridge bridge
-                            && bridge.a().equals(bridge.b())) {
+            FaultValue fault = FaultValue.of(step.fault());
+            if ((fault.kind() == ActiveFault.Kind.PARTITION || fault.kind() == ActiveFault.Kind.BRIDGE)
+                    && fault.selector("a").equals(fault.selector("b"))) {
                 throw new IllegalArgumentException("step=" + step + " has no effect: both sides are the same");
             }
         }
@@ -110,21 +114,21 @@ public final class FaultPlan implements FaultSource {
         Objects.requireNonNull(topology, "topology");
         List<FaultStep> remaining = new ArrayList<>();
         for (FaultStep step : steps) {
-            if (FaultSelectors.of(step.fault()).stream()
+            FaultValue fault = FaultValue.of(step.fault());
+            if (fault.selectors().stream()
                     .allMatch(side -> side.within(topology).isPresent())) {
-                FaultSpec fault = FaultSelectors.map(
-                        step.fault(), side -> side.within(topology).orElseThrow());
-                if (fault.trouble(topology).isEmpty()) {
-                    remaining.add(new FaultStep(step.at(), step.lasting(), fault));
+                fault = fault.withSelectors(side -> side.within(topology).orElseThrow());
+                if (TopologyCheck.problem(fault, topology).isEmpty()) {
+                    remaining.add(new FaultStep(step.at(), step.lasting(), fault.spec()));
                 }
             }
         }
         return of(remaining);
     }
 
-    /** Returns a 64-bit hash of the text form. */
+    /** Returns a 64-bit hash of the steps, which is the same in every release. */
     public long hash() {
-        return TextHash.of(toString());
+        return TextHash.of(steps.stream().map(step -> step.stableText() + "\n").collect(Collectors.joining()));
     }
 
     @Override
@@ -134,9 +138,12 @@ public final class FaultPlan implements FaultSource {
         return this;
     }
 
-    /** Returns the text form on one line, with steps separated by semicolons. */
+    /**
+     * Returns the steps as a replay line contains them: separated by semicolons, and in the spelling of release 0.1.0
+     * where it can express them. {@link #toString} returns the current spelling.
+     */
     public String inOneLine() {
-        return steps.stream().map(FaultStep::toString).collect(Collectors.joining("; "));
+        return steps.stream().map(FaultStep::stableText).collect(Collectors.joining("; "));
     }
 
     @Override

@@ -1,38 +1,50 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.BusMessageType;
-import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
-import io.clusterjar.Cut;
 import io.clusterjar.CutMode;
-import io.clusterjar.Endpoint;
 import io.clusterjar.Fault;
-import io.clusterjar.Network;
+import io.clusterjar.MessageFault;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
+import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.simulation.plan.FaultCombinators;
-import io.clusterjar.internal.simulation.plan.FaultSelectors;
+import io.clusterjar.internal.fault.FaultInjector;
+import io.clusterjar.internal.fault.spec.FaultSyntax;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.LegacySyntax;
+import io.clusterjar.internal.simulation.plan.TopologyCheck;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * An immutable description of a fault, which can be injected into any deployment. {@code toString} returns the text
- * form, and {@link FaultText#parse} parses it.
+ * An immutable description of a fault of any {@linkplain ActiveFault.Kind kind}, which can be injected into any
+ * deployment or be a step of a {@link FaultPlan}. Equal faults have the same text form.
+ *
+ * <p>The text form is the kind in kebab case, its {@linkplain Selector targets}, and {@code name=value} options.
+ * Durations have units. The manual's page on fault plans lists the parameters of each kind.
+ *
+ * <pre>{@code
+ * FaultSpec slow = FaultSpec.parse("latency master(cart:42) rest latency=200ms planes=client");
+ * try (Fault fault = cluster.inject(slow)) {
+ *     ...
+ * }
+ * }</pre>
  *
  * @since 0.1.0
  */
+@SuppressWarnings("deprecation") // permits the deprecated records
 public sealed interface FaultSpec
-        permits FaultSpec.Partition,
+        permits GeneralSpec,
+                FaultSpec.Partition,
                 FaultSpec.MajoritiesRing,
                 FaultSpec.Bridge,
                 FaultSpec.WeakLink,
@@ -45,25 +57,85 @@ public sealed interface FaultSpec
                 RequestTrouble,
                 Restart,
                 Order {
-    /** Injects the fault. Closing the result heals it. If a selector matches nothing, the result is inactive. */
-    Fault inject(RedisDeployment deployment);
+    /**
+     * Parses the text form, without the times of a step. The spelling of release 0.1.0 is also accepted.
+     *
+     * @throws IllegalArgumentException if the text is malformed
+     * @since 0.2.0
+     */
+    static FaultSpec parse(String text) {
+        return FaultSyntax.parse(Objects.requireNonNull(text, "text")).spec();
+    }
 
-    /** Returns the first word of the text form, such as {@code cut}. */
-    default String verb() {
-        String text = toString();
-        return text.substring(0, text.indexOf(' '));
+    /**
+     * Returns the fault with these arguments.
+     *
+     * @param arguments by parameter name; each has a type that {@link #arguments} lists, or is a string such as
+     *     {@code "200ms"} or {@code "node-1,node-2"}
+     * @throws IllegalArgumentException if an argument is invalid, unknown or missing
+     * @since 0.2.0
+     */
+    static FaultSpec of(ActiveFault.Kind kind, Map<String, ?> arguments) {
+        FaultValue value =
+                FaultValue.of(Objects.requireNonNull(kind, "kind"), Objects.requireNonNull(arguments, "arguments"));
+        return ReleasedRecords.recordOf(value).orElse(new GeneralSpec(value));
+    }
+
+    /**
+     * Returns the kind.
+     *
+     * @since 0.2.0
+     */
+    default ActiveFault.Kind faultKind() {
+        return ReleasedRecords.valueOf(this).kind();
+    }
+
+    /**
+     * Returns the arguments by parameter name, including defaults. Each is a {@link Selector}, {@link Duration},
+     * {@code Long}, {@code Double}, {@code Boolean}, {@code String} or enum constant, or a {@code List} of those.
+     *
+     * @since 0.2.0
+     */
+    default Map<String, Object> arguments() {
+        return ReleasedRecords.valueOf(this).arguments();
+    }
+
+    /**
+     * Injects the fault as a plan step does. Unlike {@link RedisDeployment#inject}, this skips nodes that are in the
+     * wrong state, and returns an inactive fault if nothing matches. Closing the result heals the fault, and restarts
+     * the nodes that it has stopped.
+     */
+    default Fault inject(RedisDeployment deployment) {
+        Fault fault = FaultInjector.injectStep(Handles.deployment(deployment), FaultValue.of(this));
+        return deployment
+                .activeFault(fault)
+                .<Fault>flatMap(active -> active.as(MessageFault.class))
+                .orElse(fault);
     }
 
     /** Returns the names of the clients that the fault targets. */
     default List<String> clientNames() {
-        return FaultSelectors.of(this).stream()
-                .flatMap(side -> side.clientNames().stream())
-                .toList();
+        return FaultValue.of(this).clientNames();
     }
 
-    /** Returns the reason why the fault can never have an effect in the topology, or empty if it can. */
+    /**
+     * Returns the first word of the text form of release 0.1.0, such as {@code slow}.
+     *
+     * @deprecated Use {@link #faultKind}.
+     */
+    @Deprecated(since = "0.2.0")
+    default String verb() {
+        return LegacySyntax.verb(FaultValue.of(this));
+    }
+
+    /**
+     * Returns the reason why the fault can never have an effect in the topology, or empty if it can.
+     *
+     * @deprecated Use {@link FaultPlan#check(Topology)}.
+     */
+    @Deprecated(since = "0.2.0")
     default Optional<String> trouble(Topology topology) {
-        return FaultSelectors.validate(this, topology);
+        return TopologyCheck.problem(FaultValue.of(this), topology);
     }
 
     private static <E extends Enum<E>> Set<E> nonEmptyCopy(String name, Set<E> values) {
@@ -81,14 +153,17 @@ public sealed interface FaultSpec
      * @param planes the traffic types to cut; not empty
      * @param oneWay true to cut only traffic from {@code a} to {@code b}
      * @param mode the behaviour of the cut connections
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record Partition(Selector a, Selector b, Set<Plane> planes, boolean oneWay, CutMode mode) implements FaultSpec {
         /** Validates the sides and copies the planes. */
         public Partition {
+            Objects.requireNonNull(a, "a");
             Objects.requireNonNull(b, "b");
             Objects.requireNonNull(mode, "mode");
             Objects.requireNonNull(planes, "planes");
-            a = FaultSelectors.requireFirstSide("cut", a);
+            ReleasedRecords.check(ActiveFault.Kind.PARTITION, "a", a);
             planes = nonEmptyCopy("planes", planes);
         }
 
@@ -98,29 +173,8 @@ public sealed interface FaultSpec
         }
 
         @Override
-        public Fault inject(RedisDeployment deployment) {
-            List<Endpoint> left = a.bind(deployment);
-            if (b == Selector.rest()) {
-                return left.isEmpty()
-                        ? FaultCombinators.inactive(this)
-                        : deployment.network().isolate(left, cut());
-            }
-            List<Endpoint> right = new ArrayList<>(b.bind(deployment));
-            right.removeAll(left);
-            return left.isEmpty() || right.isEmpty()
-                    ? FaultCombinators.inactive(this)
-                    : deployment.network().partition(left, right, cut());
-        }
-
-        private Cut cut() {
-            Plane[] others = planes.stream().skip(1).toArray(Plane[]::new);
-            Cut onPlanes = Cut.of(mode).on(planes.iterator().next(), others);
-            return oneWay ? onPlanes.oneWay() : onPlanes;
-        }
-
-        @Override
         public String toString() {
-            return FaultText.of(this);
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -128,45 +182,19 @@ public sealed interface FaultSpec
      * A ring partition: each node is cut off from the nodes opposite it, so each reaches a different majority.
      *
      * @param nodes the nodes on the ring; fewer than four have no effect
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record MajoritiesRing(Selector nodes) implements FaultSpec {
         /** Validates that the selector contains only nodes. */
         public MajoritiesRing {
             Objects.requireNonNull(nodes, "nodes");
-            nodes = FaultSelectors.requireNodes("ring", nodes);
-        }
-
-        @Override
-        public Fault inject(RedisDeployment deployment) {
-            List<ServerNode> ring = FaultSelectors.resolveServers(nodes, deployment);
-            int size = ring.size();
-            int reach = (size / 2 + 1) / 2; // neighbours per side; a majority including the node itself
-            List<Fault> cuts = new ArrayList<>();
-            for (int i = 0; i < size; i++) {
-                for (int j = i + 1; j < size; j++) {
-                    int distance = Math.min(j - i, size - (j - i));
-                    if (distance > reach) {
-                        cuts.add(deployment.network().partition(ring.get(i), ring.get(j)));
-                    }
-                }
-            }
-            return FaultCombinators.combine(this, cuts);
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            int maxServers =
-                    nodes instanceof Selector.Nodes named ? named.indices().size() : topology.servers();
-            return FaultSelectors.validate(this, topology)
-                    .or(() -> maxServers < FaultSelectors.MIN_RING_SERVERS
-                            ? Optional.of(this + " has no effect: a ring needs at least "
-                                    + FaultSelectors.MIN_RING_SERVERS + " nodes")
-                            : Optional.empty());
+            ReleasedRecords.check(ActiveFault.Kind.RING, "a", nodes);
         }
 
         @Override
         public String toString() {
-            return "ring " + nodes;
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -175,22 +203,20 @@ public sealed interface FaultSpec
      *
      * @param a the first group
      * @param b the second group
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record Bridge(Selector a, Selector b) implements FaultSpec {
         /** Validates the sides. */
         public Bridge {
+            Objects.requireNonNull(a, "a");
             Objects.requireNonNull(b, "b");
-            a = FaultSelectors.requireFirstSide("bridge", a);
-        }
-
-        @Override
-        public Fault inject(RedisDeployment deployment) {
-            return new Partition(a, b).inject(deployment);
+            ReleasedRecords.check(ActiveFault.Kind.BRIDGE, "a", a);
         }
 
         @Override
         public String toString() {
-            return "bridge " + a + " " + b;
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -201,14 +227,17 @@ public sealed interface FaultSpec
      * @param b the second side; {@link Selector#rest()} for all other nodes and clients
      * @param planes the traffic types to degrade; not empty
      * @param weakness the kind of degradation
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record WeakLink(Selector a, Selector b, Set<Plane> planes, Weakness weakness) implements FaultSpec {
         /** Validates the sides and copies the planes. */
         public WeakLink {
+            Objects.requireNonNull(a, "a");
             Objects.requireNonNull(b, "b");
             Objects.requireNonNull(planes, "planes");
             Objects.requireNonNull(weakness, "weakness");
-            a = FaultSelectors.requireFirstSide(weakness.verb(), a);
+            ReleasedRecords.check(ActiveFault.Kind.LATENCY, "a", a);
             planes = nonEmptyCopy("planes", planes);
         }
 
@@ -218,40 +247,8 @@ public sealed interface FaultSpec
         }
 
         @Override
-        public Fault inject(RedisDeployment deployment) {
-            Network network = deployment.network();
-            boolean oneWay = weakness instanceof Weakness.Restricted restricted && restricted.oneWay();
-            if (a == Selector.all() && b == Selector.rest() && !oneWay) {
-                return weakness.apply(on(network.allLinks()));
-            }
-            List<Endpoint> left = a.bind(deployment);
-            if (b == Selector.rest()) {
-                return left.isEmpty() ? FaultCombinators.inactive(this) : weakness.apply(on(network.linksOf(left)));
-            }
-            List<Endpoint> right = b.bind(deployment);
-            List<Fault> links = new ArrayList<>();
-            for (int i = 0; i < left.size(); i++) {
-                Endpoint from = left.get(i);
-                for (Endpoint to : right) {
-                    boolean done = !oneWay
-                            && right.contains(from)
-                            && left.subList(0, i).contains(to); // reverse pair
-                    if (to != from && !done) {
-                        links.add(weakness.apply(on(network.link(from, to))));
-                    }
-                }
-            }
-            return FaultCombinators.combine(this, links);
-        }
-
-        private Network.Link on(Network.Link links) {
-            Plane[] others = planes.stream().skip(1).toArray(Plane[]::new);
-            return links.on(planes.iterator().next(), others);
-        }
-
-        @Override
         public String toString() {
-            return FaultText.of(this);
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -260,30 +257,20 @@ public sealed interface FaultSpec
      *
      * @param nodes the nodes to crash
      * @param mode the kind of crash; after {@link CrashMode#POWER_LOSS}, peers get no response until the restart
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record Crash(Selector nodes, CrashMode mode) implements FaultSpec {
         /** Validates that the selector contains only nodes. */
         public Crash {
             Objects.requireNonNull(mode, "mode");
             Objects.requireNonNull(nodes, "nodes");
-            nodes = FaultSelectors.requireNodes("crash", nodes);
-        }
-
-        @Override
-        public Fault inject(RedisDeployment deployment) {
-            return FaultCombinators.injectEach(this, nodes, deployment, FaultCombinators::isUp, node -> {
-                Fault crash = node.crash(mode);
-                return FaultCombinators.healedBy(crash.description(), () -> {
-                    if (crash.isActive()) { // otherwise the node has already been restarted
-                        FaultCombinators.restart(node);
-                    }
-                });
-            });
+            ReleasedRecords.check(ActiveFault.Kind.CRASH, "node", nodes);
         }
 
         @Override
         public String toString() {
-            return FaultText.of(this);
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -291,22 +278,19 @@ public sealed interface FaultSpec
      * A process pause, like a long garbage collection.
      *
      * @param nodes the nodes to pause
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record Pause(Selector nodes) implements FaultSpec {
         /** Validates that the selector contains only nodes. */
         public Pause {
             Objects.requireNonNull(nodes, "nodes");
-            nodes = FaultSelectors.requireNodes("pause", nodes);
-        }
-
-        @Override
-        public Fault inject(RedisDeployment deployment) {
-            return FaultCombinators.injectEach(this, nodes, deployment, ServerNode::isRunning, ServerNode::pause);
+            ReleasedRecords.check(ActiveFault.Kind.PAUSE, "node", nodes);
         }
 
         @Override
         public String toString() {
-            return "pause " + nodes;
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -315,26 +299,22 @@ public sealed interface FaultSpec
      *
      * @param nodes the affected nodes
      * @param difference the offset; negative sets the clock back
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record Skew(Selector nodes, Duration difference) implements FaultSpec {
         /** Validates the arguments and truncates the offset to milliseconds. */
         public Skew {
             Objects.requireNonNull(difference, "difference");
             Objects.requireNonNull(nodes, "nodes");
-            nodes = FaultSelectors.requireNodes("skew", nodes);
+            ReleasedRecords.check(ActiveFault.Kind.SKEW, "node", nodes);
             difference = Duration.ofMillis(
                     TimeLimits.checkMagnitude("difference", difference).toMillis());
         }
 
         @Override
-        public Fault inject(RedisDeployment deployment) {
-            return FaultCombinators.injectEach(
-                    this, nodes, deployment, node -> true, node -> node.clock().skew(difference));
-        }
-
-        @Override
         public String toString() {
-            return "skew " + nodes + " by=" + difference.toMillis();
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -343,26 +323,20 @@ public sealed interface FaultSpec
      *
      * @param nodes the affected nodes
      * @param rate node seconds per second; greater than 0 and at most 100
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record Drift(Selector nodes, double rate) implements FaultSpec {
         /** Validates the selector and the rate. */
         public Drift {
             Objects.requireNonNull(nodes, "nodes");
-            nodes = FaultSelectors.requireNodes("drift", nodes);
-            if (!(rate > 0 && rate <= 100)) {
-                throw new IllegalArgumentException("rate=" + rate + " must be greater than 0 and at most 100");
-            }
-        }
-
-        @Override
-        public Fault inject(RedisDeployment deployment) {
-            return FaultCombinators.injectEach(
-                    this, nodes, deployment, node -> true, node -> node.clock().drift(rate));
+            ReleasedRecords.check(ActiveFault.Kind.DRIFT, "node", nodes);
+            ReleasedRecords.check(ActiveFault.Kind.DRIFT, "rate", rate);
         }
 
         @Override
         public String toString() {
-            return "drift " + nodes + " rate=" + rate;
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -373,7 +347,9 @@ public sealed interface FaultSpec
      * @param from the senders
      * @param to the receivers
      * @param action the action applied to matching messages
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record Messages(Set<BusMessageType> types, Selector from, Selector to, Action action) implements FaultSpec {
         /** The action applied to a matching message. */
         public enum Action {
@@ -391,38 +367,14 @@ public sealed interface FaultSpec
             Objects.requireNonNull(from, "from");
             Objects.requireNonNull(to, "to");
             Objects.requireNonNull(types, "types");
-            from = FaultSelectors.requireNodes("messages", from);
-            to = FaultSelectors.requireNodes("messages", to);
+            ReleasedRecords.check(ActiveFault.Kind.HOLD_MESSAGES, "a", from);
+            ReleasedRecords.check(ActiveFault.Kind.HOLD_MESSAGES, "b", to);
             types = nonEmptyCopy("types", types);
         }
 
         @Override
-        public Fault inject(RedisDeployment deployment) {
-            List<ClusterNode> senders = FaultSelectors.resolveNodes(from, deployment);
-            List<ClusterNode> receivers = FaultSelectors.resolveNodes(to, deployment);
-            if (senders.isEmpty() || receivers.isEmpty()) {
-                return FaultCombinators.inactive(this);
-            }
-            io.clusterjar.Messages messages = deployment
-                    .network()
-                    .messages(types.toArray(BusMessageType[]::new))
-                    .from(senders.toArray(ClusterNode[]::new))
-                    .to(receivers.toArray(ClusterNode[]::new));
-            return switch (action) {
-                case HOLD -> messages.hold();
-                case DROP -> messages.drop();
-                case DUPLICATE -> messages.duplicate();
-            };
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            return FaultSelectors.validateCluster(this, topology).or(() -> FaultSelectors.validate(this, topology));
-        }
-
-        @Override
         public String toString() {
-            return FaultText.of(this);
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -432,7 +384,9 @@ public sealed interface FaultSpec
      * @param nodes the affected nodes
      * @param kind the kind of failure
      * @param delay the fsync latency: 1 ms or more for {@link Kind#SLOW}, otherwise zero
+     * @deprecated Use {@link #parse} or {@link #of}.
      */
+    @Deprecated(since = "0.2.0")
     record DiskTrouble(Selector nodes, Kind kind, Duration delay) implements FaultSpec {
         /** The kind of disk failure. */
         public enum Kind {
@@ -449,7 +403,7 @@ public sealed interface FaultSpec
             Objects.requireNonNull(delay, "delay");
             Objects.requireNonNull(kind, "kind");
             Objects.requireNonNull(nodes, "nodes");
-            nodes = FaultSelectors.requireNodes("disk", nodes);
+            ReleasedRecords.check(ActiveFault.Kind.FULL_DISK, "node", nodes);
             delay = Duration.ofMillis(TimeLimits.check("delay", delay).toMillis());
             if ((kind == Kind.SLOW) == delay.isZero()) {
                 throw new IllegalArgumentException("delay=" + Durations.format(delay)
@@ -458,26 +412,8 @@ public sealed interface FaultSpec
         }
 
         @Override
-        public Fault inject(RedisDeployment deployment) {
-            return FaultCombinators.injectEach(this, nodes, deployment, node -> true, node -> {
-                Fault fault =
-                        switch (kind) {
-                            case FAIL_FSYNC -> node.disk().failFsync();
-                            case FULL -> node.disk().full();
-                            case SLOW -> node.disk().slow(delay);
-                        };
-                return FaultCombinators.healedBy(fault.description(), () -> {
-                    fault.close();
-                    if (Internals.isDownWithoutFault(node)) {
-                        FaultCombinators.restart(node);
-                    }
-                });
-            });
-        }
-
-        @Override
         public String toString() {
-            return "disk " + nodes + " kind=" + kind + (kind == Kind.SLOW ? " by=" + delay.toMillis() : "");
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 }

@@ -1,11 +1,15 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.LegacySyntax;
 import java.time.Duration;
 import java.util.Objects;
 
 /**
- * One step of a fault plan. The text form is {@code @<at>+<lasting> <fault>}, with both times in milliseconds.
+ * One step of a fault plan. The text form is {@code @<at>+<lasting> <fault>}, such as
+ * {@code @5s+30s isolate node-1}. A time without a unit is in milliseconds.
  *
  * @param at the start time, relative to the start of the run; zero to 50 years
  * @param lasting how long the fault is active; zero to 50 years
@@ -31,25 +35,31 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
      */
     public static FaultStep parse(String text) {
         Objects.requireNonNull(text, "text");
-        int blank = text.indexOf(' ');
-        int plus = text.indexOf('+');
-        if (!text.startsWith("@") || plus < 0 || blank < plus) {
+        String[] words = text.strip().split("\\s+", 2);
+        int plus = words[0].indexOf('+');
+        if (!words[0].startsWith("@") || plus < 0 || words.length < 2) {
             throw new IllegalArgumentException(
-                    "step=" + text + " must start with @<at>+<lasting> in milliseconds, followed by a space");
+                    "step=" + text + " must be @<at>+<lasting>, a space and a fault, such as @5s+30s isolate node-1");
         }
         try {
-            Duration at = Duration.ofMillis(Long.parseLong(text.substring(1, plus)));
-            Duration lasting = Duration.ofMillis(Long.parseLong(text.substring(plus + 1, blank)));
-            return new FaultStep(at, lasting, FaultText.parse(text.substring(blank + 1)));
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("step=" + text + " must start with @<at>+<lasting> in milliseconds", e);
+            return new FaultStep(
+                    Durations.parse("at", LegacySyntax.withUnit(words[0].substring(1, plus), "ms")),
+                    Durations.parse("lasting", LegacySyntax.withUnit(words[0].substring(plus + 1), "ms")),
+                    FaultSpec.parse(words[1]));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("step=" + text + ": " + e.getMessage(), e);
         }
     }
 
+    /** Returns the text in replay lines and hashes: that of release 0.1.0, if that release has the fault. */
+    String stableText() {
+        return fault instanceof GeneralSpec
+                ? toString()
+                : "@" + at.toMillis() + "+" + lasting.toMillis() + " " + LegacySyntax.format(FaultValue.of(fault));
+    }
+
     @Override
     public String toString() {
-        return "@" + at.toMillis() + "+" + lasting.toMillis() + " " + fault;
+        return "@" + Durations.format(at) + "+" + Durations.format(lasting) + " " + fault;
     }
 }

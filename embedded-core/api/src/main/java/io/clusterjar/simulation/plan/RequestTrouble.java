@@ -1,34 +1,30 @@
 package io.clusterjar.simulation.plan;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.Fault;
+import io.clusterjar.ActiveFault;
 import io.clusterjar.Moment;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisError;
 import io.clusterjar.RequestFault;
-import io.clusterjar.RequestPattern;
 import io.clusterjar.When;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
-import io.clusterjar.internal.Internals;
-import io.clusterjar.internal.simulation.plan.FaultCombinators;
-import io.clusterjar.internal.simulation.plan.FaultSelectors;
 import io.clusterjar.internal.simulation.plan.SelectorText;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 
 /**
  * A fault triggered by matching client requests, like {@link RedisDeployment#when}. Nodes that it crashes restart when
- * it is healed. Text form: {@code requests node-1 command=SET key=cart:* nth=3 crash=BEFORE_REPLY}.
+ * it is healed.
  *
  * @param nodes the nodes that receive the requests
  * @param command the command, such as {@code SET} or {@code CONFIG|GET}; empty matches any
  * @param key a key pattern without whitespace, {@code ;}, parentheses or a trailing comma; empty matches any request
  * @param nth the one matching request to affect, counted from 1; 0 affects all
  * @param what the action
+ * @deprecated Use {@link FaultSpec#parse} or {@link FaultSpec#of}.
  * @since 0.1.0
  */
+@Deprecated(since = "0.2.0")
 public record RequestTrouble(Selector nodes, String command, String key, long nth, Happening what)
         implements FaultSpec {
     /** Validates the arguments. */
@@ -37,7 +33,7 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(nodes, "nodes");
         Objects.requireNonNull(what, "what");
-        nodes = FaultSelectors.requireNodes("requests", nodes);
+        ReleasedRecords.check(ActiveFault.Kind.REQUEST, "nodes", nodes);
         if (!command.matches("[A-Za-z0-9_.|-]*")) {
             throw new IllegalArgumentException(
                     "command=" + command + " is not a command name; write a subcommand as CONFIG|GET");
@@ -137,25 +133,7 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
     }
 
     @Override
-    public Fault inject(RedisDeployment deployment) {
-        List<ClusterNode> bound = FaultSelectors.resolveNodes(nodes, deployment);
-        if (bound.isEmpty()) {
-            return FaultCombinators.inactive(this);
-        }
-        RequestPattern pattern =
-                command.isEmpty() ? RequestPattern.anyRequest() : RequestPattern.command(command.replace('|', ' '));
-        pattern = key.isEmpty() ? pattern : pattern.key(key);
-        pattern = nth == 0 ? pattern : pattern.nth(nth);
-        RequestFault fault = what.plan(deployment.when(pattern.on(bound.toArray(ClusterNode[]::new))));
-        return FaultCombinators.healedBy(fault.description(), () -> {
-            fault.close();
-            bound.stream().filter(node -> Internals.hasKilled(fault, node)).forEach(FaultCombinators::restart);
-        });
-    }
-
-    @Override
     public String toString() {
-        return "requests " + nodes + (command.isEmpty() ? "" : " command=" + command)
-                + (key.isEmpty() ? "" : " key=" + key) + (nth == 0 ? "" : " nth=" + nth) + " " + what;
+        return ReleasedRecords.valueOf(this).toString();
     }
 }

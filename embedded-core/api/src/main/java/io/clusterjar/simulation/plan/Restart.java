@@ -1,24 +1,21 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.Fault;
 import io.clusterjar.LoadCause;
 import io.clusterjar.OldAddress;
-import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
-import io.clusterjar.internal.simulation.plan.FaultCombinators;
-import io.clusterjar.internal.simulation.plan.FaultSelectors;
-import io.clusterjar.internal.simulation.plan.RestartSteps;
-import java.util.List;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * A fault that occurs when an orchestrator replaces a node: the node gets a new address, or loads its data for a long
  * time. Nodes that are down are skipped.
  *
+ * @deprecated Use {@link FaultSpec#parse} or {@link FaultSpec#of}.
  * @since 0.1.0
  */
+@Deprecated(since = "0.2.0")
 public sealed interface Restart extends FaultSpec permits Restart.Relocate, Restart.Reassign, Restart.Loading {
     /**
      * A restart at a new address, as by {@link ServerNode#restartAtNewAddress(OldAddress)}. The nodes return to their
@@ -32,22 +29,12 @@ public sealed interface Restart extends FaultSpec permits Restart.Relocate, Rest
         public Relocate {
             Objects.requireNonNull(nodes, "nodes");
             Objects.requireNonNull(oldAddress, "oldAddress");
-            nodes = FaultSelectors.requireNodes("relocate", nodes);
-        }
-
-        @Override
-        public Fault inject(RedisDeployment deployment) {
-            return FaultCombinators.injectEach(
-                    this,
-                    nodes,
-                    deployment,
-                    FaultCombinators::isUp,
-                    node -> RestartSteps.relocate(this, node, () -> node.restartAtNewAddress(oldAddress)));
+            ReleasedRecords.check(ActiveFault.Kind.ADDRESS, "node", nodes);
         }
 
         @Override
         public String toString() {
-            return "relocate " + nodes + (oldAddress == OldAddress.REFUSED ? "" : " old=" + oldAddress);
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -63,35 +50,13 @@ public sealed interface Restart extends FaultSpec permits Restart.Relocate, Rest
         public Reassign {
             Objects.requireNonNull(node, "node");
             Objects.requireNonNull(successor, "successor");
-            node = FaultSelectors.requireNodes("reassign", node);
-            successor = FaultSelectors.requireNodes("reassign", successor);
-        }
-
-        @Override
-        public Fault inject(RedisDeployment deployment) {
-            List<ServerNode> successors = FaultSelectors.resolveServers(successor, deployment);
-            for (ServerNode first : FaultSelectors.resolveServers(node, deployment)) {
-                for (ServerNode second : successors) {
-                    if (first != second && FaultCombinators.isUp(first) && FaultCombinators.isUp(second)) {
-                        return RestartSteps.relocate(this, first, () -> first.restartAtNewAddress(second));
-                    }
-                }
-            }
-            return FaultCombinators.inactive(this);
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            boolean oneNode =
-                    node instanceof Selector.Nodes named && named.indices().size() == 1 && node.equals(successor);
-            return oneNode || topology.servers() == 1
-                    ? Optional.of(this + " has no effect: it needs two different nodes")
-                    : FaultSelectors.validate(this, topology);
+            ReleasedRecords.check(ActiveFault.Kind.ADDRESS, "node", node);
+            ReleasedRecords.check(ActiveFault.Kind.ADDRESS, "successor", successor);
         }
 
         @Override
         public String toString() {
-            return "reassign " + node + " " + successor;
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 
@@ -106,27 +71,12 @@ public sealed interface Restart extends FaultSpec permits Restart.Relocate, Rest
         public Loading {
             Objects.requireNonNull(nodes, "nodes");
             Objects.requireNonNull(cause, "cause");
-            nodes = cause == LoadCause.FULL_SYNC
-                    ? FaultSelectors.requireReplicas("loading", nodes)
-                    : FaultSelectors.requireNodes("loading", nodes);
-        }
-
-        @Override
-        public Fault inject(RedisDeployment deployment) {
-            return FaultCombinators.injectEachNode(
-                    this, nodes, deployment, FaultCombinators::isUp, node -> RestartSteps.load(this, node, cause));
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            return cause == LoadCause.FULL_SYNC
-                    ? FaultSelectors.validateReplicas(this, topology)
-                    : FaultSelectors.validate(this, topology);
+            FaultValue.of(ActiveFault.Kind.LOADING, "node", nodes, "cause", cause);
         }
 
         @Override
         public String toString() {
-            return "loading " + nodes + (cause == LoadCause.RESTART ? "" : " cause=" + cause);
+            return ReleasedRecords.valueOf(this).toString();
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.clusterjar.simulation.plan;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.Endpoint;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
-import io.clusterjar.internal.simulation.plan.FaultSelectors;
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.fault.Targets;
 import io.clusterjar.internal.simulation.plan.SelectorText;
+import io.clusterjar.internal.simulation.plan.TopologyCheck;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -13,28 +13,49 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The nodes and clients that a fault targets. Roles are resolved when the fault starts.
  *
  * <p>The text forms are {@code node-1}, {@code client(name)}, {@code master(key)}, {@code replica(key)},
- * {@code minority}, {@code masters}, {@code replicas}, {@code sentinel-1}, {@code sentinels}, {@code all} and
- * {@code rest}. All except {@code rest} can be combined with commas.
+ * {@code minority}, {@code masters}, {@code replicas}, {@code sentinel-1}, {@code sentinels}, a proxy's name,
+ * {@code clients}, {@code all} and {@code rest}. All except {@code rest} can be combined with commas.
  *
  * @since 0.1.0
  */
 public sealed interface Selector {
     /** Returns the endpoints that currently match, which may be none. */
-    List<Endpoint> bind(RedisDeployment deployment);
+    default List<Endpoint> bind(RedisDeployment deployment) {
+        List<Endpoint> found = new ArrayList<>();
+        for (String name : new Targets(Handles.deployment(deployment), true).endpoints(this)) {
+            Selector single = Targets.selectorOf(name);
+            if (single == Group.CLIENTS) {
+                found.addAll(deployment.clientViews());
+            } else if (single instanceof Client client) {
+                found.add(deployment.clientView(client.name()));
+            } else {
+                deployment.servers().stream()
+                        .filter(server -> server.name().equals(name))
+                        .forEach(found::add);
+            }
+        }
+        return found;
+    }
 
-    /** Returns the reason why this selector can never match in the topology, or empty if it can. */
-    Optional<String> trouble(Topology topology);
+    /**
+     * Returns the reason why this selector can never match in the topology, or empty if it can.
+     *
+     * @deprecated Use {@link FaultPlan#check(Topology)}.
+     */
+    @Deprecated(since = "0.2.0")
+    default Optional<String> trouble(Topology topology) {
+        return TopologyCheck.problem(this, topology);
+    }
 
     /** Returns the part of this selector that can match in the topology, if any. */
     default Optional<Selector> within(Topology topology) {
-        return trouble(topology).isPresent() ? Optional.empty() : Optional.of(this);
+        return TopologyCheck.within(this, topology);
     }
 
     /** Returns the names of the selected clients. */
@@ -150,33 +171,6 @@ public sealed interface Selector {
         }
 
         @Override
-        public List<Endpoint> bind(RedisDeployment deployment) {
-            List<Endpoint> nodes = new ArrayList<>();
-            for (int index : indices) {
-                nodes.add(deployment.node(index));
-            }
-            return nodes;
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            return indices.stream()
-                    .filter(index -> index >= topology.nodes())
-                    .findFirst()
-                    .map(index -> SelectorText.nodeName(index) + " does not exist; the deployment has "
-                            + (topology.nodes() == 1
-                                    ? "only node-1"
-                                    : "node-1 to " + SelectorText.nodeName(topology.nodes() - 1)));
-        }
-
-        @Override
-        public Optional<Selector> within(Topology topology) {
-            List<Integer> remaining =
-                    indices.stream().filter(index -> index < topology.nodes()).toList();
-            return remaining.isEmpty() ? Optional.empty() : Optional.of(new Nodes(remaining));
-        }
-
-        @Override
         public String toString() {
             return indices.stream().map(SelectorText::nodeName).collect(Collectors.joining(","));
         }
@@ -195,36 +189,6 @@ public sealed interface Selector {
             if (indices.isEmpty() || indices.stream().anyMatch(index -> index < 0)) {
                 throw new IllegalArgumentException("indices=" + indices + " must be non-empty and 0 or more");
             }
-        }
-
-        @Override
-        public List<Endpoint> bind(RedisDeployment deployment) {
-            List<ServerNode> all = deployment.servers();
-            int first = deployment.nodes().size();
-            List<Endpoint> found = new ArrayList<>();
-            for (int index : indices) {
-                if (first + index < all.size()) {
-                    found.add(all.get(first + index));
-                }
-            }
-            return found;
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            return indices.stream()
-                    .filter(index -> index >= topology.sentinels())
-                    .findFirst()
-                    .map(index -> SelectorText.sentinelName(index) + " does not exist; the number of sentinels is "
-                            + topology.sentinels());
-        }
-
-        @Override
-        public Optional<Selector> within(Topology topology) {
-            List<Integer> remaining = indices.stream()
-                    .filter(index -> index < topology.sentinels())
-                    .toList();
-            return remaining.isEmpty() ? Optional.empty() : Optional.of(new Sentinels(remaining));
         }
 
         @Override
@@ -248,16 +212,6 @@ public sealed interface Selector {
         }
 
         @Override
-        public List<Endpoint> bind(RedisDeployment deployment) {
-            return List.of(deployment.clientView(name));
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            return Optional.empty();
-        }
-
-        @Override
         public List<String> clientNames() {
             return List.of(name);
         }
@@ -265,6 +219,28 @@ public sealed interface Selector {
         @Override
         public String toString() {
             return "client(" + name + ")";
+        }
+    }
+
+    /**
+     * A proxy selected by name.
+     *
+     * @param name such as {@code twemproxy-1} or {@code predixy-2}
+     * @since 0.2.0
+     */
+    record Proxy(String name) implements Selector {
+        /** Validates the name. */
+        public Proxy {
+            if (!SelectorText.PROXY
+                    .matcher(Objects.requireNonNull(name, "name"))
+                    .matches()) {
+                throw new IllegalArgumentException("name=" + name + " must be a proxy's name such as twemproxy-1");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return name;
         }
     }
 
@@ -278,18 +254,6 @@ public sealed interface Selector {
         public MasterOf {
             Objects.requireNonNull(key, "key");
             SelectorText.checkKey(key);
-        }
-
-        @Override
-        public List<Endpoint> bind(RedisDeployment deployment) {
-            return FaultSelectors.findMaster(deployment, key)
-                    .<List<Endpoint>>map(List::of)
-                    .orElse(List.of());
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            return Optional.empty();
         }
 
         @Override
@@ -308,22 +272,6 @@ public sealed interface Selector {
         public ReplicaOf {
             Objects.requireNonNull(key, "key");
             SelectorText.checkKey(key);
-        }
-
-        @Override
-        public List<Endpoint> bind(RedisDeployment deployment) {
-            List<ClusterNode> replicas = FaultSelectors.findMaster(deployment, key)
-                    .map(deployment::replicasOf)
-                    .orElse(List.of());
-            return replicas.isEmpty() ? List.of() : List.of(replicas.get(0));
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            return Group.REPLICAS
-                    .trouble(topology)
-                    .map(reason ->
-                            this + reason.substring(Group.REPLICAS.toString().length()));
         }
 
         @Override
@@ -350,28 +298,6 @@ public sealed interface Selector {
         }
 
         @Override
-        public List<Endpoint> bind(RedisDeployment deployment) {
-            Set<Endpoint> found = new LinkedHashSet<>();
-            parts.forEach(part -> found.addAll(part.bind(deployment)));
-            return List.copyOf(found);
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            return parts.stream()
-                    .flatMap(part -> part.trouble(topology).stream())
-                    .findFirst();
-        }
-
-        @Override
-        public Optional<Selector> within(Topology topology) {
-            List<Selector> remaining = parts.stream()
-                    .flatMap(part -> part.within(topology).stream())
-                    .toList();
-            return remaining.isEmpty() ? Optional.empty() : Optional.of(SelectorText.union(remaining));
-        }
-
-        @Override
         public List<String> clientNames() {
             return parts.stream().flatMap(part -> part.clientNames().stream()).toList();
         }
@@ -395,45 +321,13 @@ public sealed interface Selector {
         /** Every node, sentinels included. */
         ALL,
         /** Everything outside the first side, including clients. */
-        REST;
-
-        private static final int MIN_MASTERS_FOR_MINORITY = 3;
-
-        @Override
-        public List<Endpoint> bind(RedisDeployment deployment) {
-            return switch (this) {
-                case MINORITY -> {
-                    List<ClusterNode> voters = new ArrayList<>(deployment.masters());
-                    voters.removeIf(master -> master.slots().isEmpty());
-                    yield List.copyOf(voters.subList(0, Math.max(0, (voters.size() - 1) / 2)));
-                }
-                case MASTERS -> List.copyOf(deployment.masters());
-                case REPLICAS -> List.copyOf(deployment.replicas());
-                case SENTINELS ->
-                    List.copyOf(deployment
-                            .servers()
-                            .subList(
-                                    deployment.nodes().size(),
-                                    deployment.servers().size()));
-                case ALL -> List.copyOf(deployment.servers());
-                case REST -> throw new IllegalStateException("rest is valid only as the second side");
-            };
-        }
-
-        @Override
-        public Optional<String> trouble(Topology topology) {
-            if (this == REPLICAS && topology.replicasPerMaster() == 0) {
-                return Optional.of(this + " matches nothing: the deployment has no replicas");
-            }
-            if (this == SENTINELS && topology.sentinels() == 0) {
-                return Optional.of(this + " matches nothing: the deployment has no sentinels");
-            }
-            if (this == MINORITY && topology.masters() < MIN_MASTERS_FOR_MINORITY) {
-                return Optional.of(this + " matches nothing: it needs at least " + MIN_MASTERS_FOR_MINORITY
-                        + " masters, but the deployment has " + topology.masters());
-            }
-            return Optional.empty();
-        }
+        REST,
+        /**
+         * Every client, with or without a view. Valid only as a side of a link.
+         *
+         * @since 0.2.0
+         */
+        CLIENTS;
 
         @Override
         public String toString() {

@@ -1,9 +1,11 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.ActiveFault;
 import io.clusterjar.Fault;
 import io.clusterjar.Network;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
+import io.clusterjar.internal.fault.spec.LegacySyntax;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -11,17 +13,23 @@ import java.util.Objects;
 /**
  * A kind of link degradation: latency, packet loss, intermittent outages, a bandwidth limit or a stream fault.
  *
+ * @deprecated Use {@link FaultSpec#parse} or {@link FaultSpec#of}.
  * @since 0.1.0
  */
+@Deprecated(since = "0.2.0")
 public sealed interface Weakness {
     /** Applies the degradation to a link. Closing the result removes it. */
     Fault apply(Network.Link link);
 
-    /** Returns the first word of the fault's text form, such as {@code slow}. */
-    String verb();
+    /** Returns the first word of the fault's text form in release 0.1.0, such as {@code slow}. */
+    default String verb() {
+        return LegacySyntax.verb(ReleasedRecords.valueOf(this));
+    }
 
-    /** Returns the {@code name=value} options of the text form. */
-    String text();
+    /** Returns the {@code name=value} options of that text form. */
+    default String text() {
+        return LegacySyntax.options(ReleasedRecords.valueOf(this)).strip();
+    }
 
     /**
      * Added latency.
@@ -42,16 +50,6 @@ public sealed interface Weakness {
         public Fault apply(Network.Link link) {
             return link.latency(latency, jitter);
         }
-
-        @Override
-        public String verb() {
-            return "slow";
-        }
-
-        @Override
-        public String text() {
-            return "latency=" + latency.toNanos() / 1000 + " jitter=" + jitter.toNanos() / 1000;
-        }
     }
 
     /**
@@ -62,24 +60,12 @@ public sealed interface Weakness {
     record Lossy(double probability) implements Weakness {
         /** Validates the probability. */
         public Lossy {
-            if (!(probability >= 0 && probability <= 1)) {
-                throw new IllegalArgumentException("probability=" + probability + " must be between 0 and 1");
-            }
+            ReleasedRecords.check(ActiveFault.Kind.LOSS, "probability", probability);
         }
 
         @Override
         public Fault apply(Network.Link link) {
             return link.loss(probability);
-        }
-
-        @Override
-        public String verb() {
-            return "lossy";
-        }
-
-        @Override
-        public String text() {
-            return "probability=" + probability;
         }
     }
 
@@ -105,16 +91,6 @@ public sealed interface Weakness {
         public Fault apply(Network.Link link) {
             return link.flaky(up, down);
         }
-
-        @Override
-        public String verb() {
-            return "flaky";
-        }
-
-        @Override
-        public String text() {
-            return "up=" + up.toMillis() + " down=" + down.toMillis();
-        }
     }
 
     /**
@@ -125,24 +101,12 @@ public sealed interface Weakness {
     record Narrow(long bytesPerSecond) implements Weakness {
         /** Validates the limit. */
         public Narrow {
-            if (bytesPerSecond < 1) {
-                throw new IllegalArgumentException("bytesPerSecond=" + bytesPerSecond + " must be 1 or more");
-            }
+            ReleasedRecords.check(ActiveFault.Kind.BANDWIDTH, "bytesPerSecond", bytesPerSecond);
         }
 
         @Override
         public Fault apply(Network.Link link) {
             return link.bandwidth(bytesPerSecond);
-        }
-
-        @Override
-        public String verb() {
-            return "narrow";
-        }
-
-        @Override
-        public String text() {
-            return "bytes=" + bytesPerSecond;
         }
     }
 
@@ -155,25 +119,13 @@ public sealed interface Weakness {
     record Slice(int maxBytes, Duration gap) implements Weakness {
         /** Validates the arguments. */
         public Slice {
-            if (maxBytes < 1) {
-                throw new IllegalArgumentException("maxBytes=" + maxBytes + " must be 1 or more");
-            }
+            ReleasedRecords.check(ActiveFault.Kind.SLICE, "maxBytes", maxBytes);
             gap = wholeMillis("gap", gap);
         }
 
         @Override
         public Fault apply(Network.Link link) {
             return link.slice(maxBytes, gap);
-        }
-
-        @Override
-        public String verb() {
-            return "slice";
-        }
-
-        @Override
-        public String text() {
-            return "bytes=" + maxBytes + " gap=" + gap.toMillis();
         }
     }
 
@@ -185,24 +137,12 @@ public sealed interface Weakness {
     record CloseAfter(long bytes) implements Weakness {
         /** Validates the arguments. */
         public CloseAfter {
-            if (bytes < 0) {
-                throw new IllegalArgumentException("bytes=" + bytes + " must be 0 or more");
-            }
+            ReleasedRecords.check(ActiveFault.Kind.CLOSE_AFTER, "bytes", bytes);
         }
 
         @Override
         public Fault apply(Network.Link link) {
             return link.closeAfter(bytes);
-        }
-
-        @Override
-        public String verb() {
-            return "close";
-        }
-
-        @Override
-        public String text() {
-            return "bytes=" + bytes;
         }
     }
 
@@ -221,16 +161,6 @@ public sealed interface Weakness {
         public Fault apply(Network.Link link) {
             return link.dropIdle(timeout);
         }
-
-        @Override
-        public String verb() {
-            return "idle";
-        }
-
-        @Override
-        public String text() {
-            return "timeout=" + timeout.toMillis();
-        }
     }
 
     /**
@@ -246,9 +176,7 @@ public sealed interface Weakness {
             if (Objects.requireNonNull(weakness, "weakness") instanceof Restricted) {
                 throw new IllegalArgumentException("weakness=" + weakness + " is already restricted");
             }
-            if (!(share >= 0 && share <= 1)) {
-                throw new IllegalArgumentException("share=" + share + " must be between 0 and 1");
-            }
+            ReleasedRecords.check(ActiveFault.Kind.CUT, "share", share);
             if (share == 1 && !oneWay) {
                 throw new IllegalArgumentException(
                         "share=1.0 and oneWay=false restrict nothing; use the weakness itself");
@@ -258,16 +186,6 @@ public sealed interface Weakness {
         @Override
         public Fault apply(Network.Link link) {
             return weakness.apply((oneWay ? link.oneWay() : link).share(share));
-        }
-
-        @Override
-        public String verb() {
-            return weakness.verb();
-        }
-
-        @Override
-        public String text() {
-            return weakness.text() + (share < 1 ? " share=" + share : "") + (oneWay ? " way=one" : "");
         }
     }
 

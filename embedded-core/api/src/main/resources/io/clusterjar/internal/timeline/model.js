@@ -105,21 +105,11 @@ function nameFaults(m) {
     f.hue = [12, 280, 45, 330, 190, 95, 250, 65][i % 8];
     const named = f.nodes || (f.from && f.from.length ? f.from : f.to && f.to.length ? f.to : null);
     f.side = new Set(named && named.length <= m.lanes.length / 2 + 1 ? named : []);
-    f.label = f.nodes ? f.what : shortFault(f);
+    f.label = f.what;
     f.row = rows.findIndex(end => end <= f.t); if (f.row < 0) { f.row = rows.length; rows.push(0); }
     rows[f.row] = f.t1 + m.end / 1000;
   });
   m.faultRows = rows.length;
-}
-
-function shortFault(f) {
-  const some = a => a.length > 4 ? a.slice(0, 3).join(', ') + ' +' + (a.length - 3) : a.join(', ');
-  const head = f.what.split(/ (?:on )?\[| (?:on )?all but/)[0].trim().replace(/ \+0s$/, '');
-  const a = f.from ? some(f.from) : f.fromAllBut && f.fromAllBut.length ? 'all but ' + some(f.fromAllBut) : 'all';
-  const b = f.to ? some(f.to) : null;
-  const planes = f.planes.length === 3 ? '' : ' · ' + f.planes.join('+');
-  const mode = (f.what.match(/\((\w+)\)$/) || [])[1];
-  return head + ' ' + (b ? a + (f.bothWays ? ' ⇄ ' : ' → ') + b : a) + planes + (mode && mode !== 'blackhole' ? ' · ' + mode : '') + (f.bothWays || b ? '' : ' · one way');
 }
 
 // Owners of slots between changes: [{t0, t1, pieces: [[first, last, lane or null, how many]]}]

@@ -46,40 +46,41 @@ class FaultContractTest {
 
     private static Stream<FaultCase> deeds() {
         return Stream.of(
-                new FaultCase("isolation of [node-1] <> all but [node-1]", each -> each.network()
-                        .isolate(each.node(0))),
-                new FaultCase("(reset)", each -> each.network().isolate(each.node(0), Cut.RESET.on(Plane.BUS))),
-                new FaultCase("partition of", each -> each.network().partition(each.node(0), each.node(1))),
-                new FaultCase("latency 1ms", each -> each.network().allLinks().latency(Duration.ofMillis(1))),
+                new FaultCase("isolate node-1", each -> each.network().isolate(each.node(0))),
+                new FaultCase("isolate node-1 mode=reset planes=bus", each -> each.network()
+                        .isolate(each.node(0), Cut.RESET.on(Plane.BUS))),
+                new FaultCase("partition node-1 node-2", each -> each.network().partition(each.node(0), each.node(1))),
                 new FaultCase(
-                        "hold PING",
+                        "latency all rest latency=1ms",
+                        each -> each.network().allLinks().latency(Duration.ofMillis(1))),
+                new FaultCase(
+                        "hold-messages all all types=ping",
                         each -> each.network().messages(BusMessageType.PING).hold()),
                 new FaultCase(
-                        "drop PING",
+                        "drop-messages all all types=ping",
                         each -> each.network().messages(BusMessageType.PING).drop()),
+                new FaultCase("tcp-retries retries=3", each -> each.network().tcpRetries(3)),
+                new FaultCase("pause node-1", each -> each.node(0).pause()),
+                new FaultCase("pause node-1", each -> each.node(0).pause(Duration.ofHours(1))),
+                new FaultCase("crash node-1", each -> each.node(0).crash()),
                 new FaultCase(
-                        "TCP timeout after 3 retries", each -> each.network().tcpRetries(3)),
-                new FaultCase("pause of node-1", each -> each.node(0).pause()),
-                new FaultCase("pause of node-1", each -> each.node(0).pause(Duration.ofHours(1))),
-                new FaultCase("crash of node-1", each -> each.node(0).crash()),
-                new FaultCase("power loss of node-1", each -> each.node(0).crash(CrashMode.POWER_LOSS)),
+                        "crash node-1 powerLoss=true", each -> each.node(0).crash(CrashMode.POWER_LOSS)),
+                new FaultCase("fail-fsync node-2", each -> each.node(1).disk().failFsync()),
+                new FaultCase("full-disk node-2", each -> each.node(1).disk().full()),
                 new FaultCase(
-                        "failing fsync of node-2", each -> each.node(1).disk().failFsync()),
-                new FaultCase("full disk of node-2", each -> each.node(1).disk().full()),
-                new FaultCase("slow disk of node-2", each -> each.node(1).disk().slow(Duration.ofMillis(1))),
+                        "slow-disk node-2 duration=1ms",
+                        each -> each.node(1).disk().slow(Duration.ofMillis(1))),
                 new FaultCase(
-                        "skew of node-1 by 5h", each -> each.node(0).clock().skew(Duration.ofHours(5))),
+                        "skew node-1 offset=5h", each -> each.node(0).clock().skew(Duration.ofHours(5))),
                 new FaultCase(
-                        "drift of node-1 at rate 1.5",
-                        each -> each.node(0).clock().drift(1.5)),
-                new FaultCase("cluster time at 20.0 times real time", each -> each.clock()
-                        .speed(20)),
-                new FaultCase("frozen cluster time", each -> each.clock().freeze()),
-                new FaultCase("LOADING for GET k on node-1", each -> each.when(
+                        "drift node-1 rate=1.5", each -> each.node(0).clock().drift(1.5)),
+                new FaultCase("speed factor=20", each -> each.clock().speed(20)),
+                new FaultCase("freeze", each -> each.clock().freeze()),
+                new FaultCase("request node-1 commands=GET key=k error=LOADING", each -> each.when(
                                 RequestPattern.command("GET").key("k").on(each.node(0)))
                         .answerError(RedisError.LOADING)),
                 new FaultCase(
-                        "crash before reply for any write, number 2",
+                        "request all access=writes nth=2 crash=before-reply",
                         each -> each.when(RequestPattern.writes().nth(2)).crashNode(Moment.BEFORE_REPLY)));
     }
 
@@ -132,7 +133,7 @@ class FaultContractTest {
         deeds().limit(7).forEach(faultCase -> faults.add(faultCase.inject().apply(cluster)));
         cluster.node(1).pause();
         cluster.node(2).stop();
-        assertThat(cluster.faults()).contains("pause of node-2", "node-3 is down", "crash of node-1");
+        assertThat(cluster.faults()).contains("pause node-2", "node-3 is down", "crash node-1");
 
         cluster.healAll();
 
@@ -166,7 +167,7 @@ class FaultContractTest {
         cluster.node(2).crash();
 
         assertThat(List.of(pause, crash, dead)).noneMatch(Fault::isActive);
-        assertThat(cluster.faults()).containsExactly("crash of node-3");
+        assertThat(cluster.faults()).containsExactly("crash node-3");
         dead.close();
         assertThat(cluster.node(2).state()).isEqualTo(NodeState.DOWN);
     }
@@ -217,8 +218,7 @@ class FaultContractTest {
     void shouldRecordOneFaultWhenACutHasOptions() {
         try (Fault cut = cluster.network()
                 .isolate(cluster.node(0), Cut.RESET.on(Plane.BUS, Plane.CLIENT).oneWay())) {
-            assertThat(cut.description())
-                    .isEqualTo("isolation of [node-1] > all but [node-1] on [CLIENT, BUS] (reset)");
+            assertThat(cut.description()).isEqualTo("isolate node-1 mode=reset oneWay=true planes=client,bus");
         }
 
         assertThat(cluster.timeline().jsonLines().lines().filter(line -> line.contains("fault-begun")))

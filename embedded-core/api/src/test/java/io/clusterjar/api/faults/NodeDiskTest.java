@@ -36,10 +36,10 @@ class NodeDiskTest {
             assertThat(cluster.node(1).state()).isEqualTo(NodeState.DOWN);
             assertThat(cluster.node(2).state()).isEqualTo(NodeState.DOWN);
             assertThat(cluster.node(3).isMaster()).isFalse();
-            assertThat(cluster.faults()).contains("failing fsync of node-2");
+            assertThat(cluster.faults()).contains("fail-fsync node-2");
 
             first.close();
-            assertThat(cluster.faults()).doesNotContain("failing fsync of node-2");
+            assertThat(cluster.faults()).doesNotContain("fail-fsync node-2");
             cluster.healAll();
             cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(ClusterNode::restart);
             cluster.await().converged();

@@ -8,13 +8,12 @@ import io.clusterjar.CutMode;
 import io.clusterjar.Moment;
 import io.clusterjar.Plane;
 import io.clusterjar.RequestSource;
-import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.engine.cluster.gossip.BusType;
 import io.clusterjar.engine.intercept.JournalRecord;
 import io.clusterjar.engine.port.net.LinkCut;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.internal.fault.RequestFaults;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -23,15 +22,11 @@ import org.junit.jupiter.api.Test;
 class PublicEnumMappingTest {
     @Test
     void shouldMapPlanes() {
-        assertThat(TestHooks.internal(EnumSet.allOf(Plane.class))).containsExactly(StreamPlane.values());
         assertThat(Plane.values()).extracting(Enum::name).isEqualTo(names(StreamPlane.values()));
     }
 
     @Test
     void shouldMapCutModes() {
-        assertThat(CutMode.values())
-                .extracting(constant -> TestHooks.internal(constant))
-                .containsExactly((Object[]) LinkCut.values());
         assertThat(CutMode.values()).extracting(Enum::name).isEqualTo(names(LinkCut.values()));
         for (CutMode mode : CutMode.values()) {
             assertThat(Cut.of(mode))
@@ -49,8 +44,8 @@ class PublicEnumMappingTest {
     @Test
     void shouldMapMomentsAndRequestSources() {
         assertThat(Moment.values())
-                .extracting(constant -> TestHooks.internal(constant))
-                .containsExactly((Object[]) io.clusterjar.engine.intercept.RequestPhase.values());
+                .extracting(RequestFaults::phaseOf)
+                .containsExactly(io.clusterjar.engine.intercept.RequestPhase.values());
         assertThat(Moment.values())
                 .extracting(Enum::name)
                 .isEqualTo(names(io.clusterjar.engine.intercept.RequestPhase.values()));

@@ -308,7 +308,8 @@ abstract class RequestFaultsTest {
         cluster.await().node(master).isDown();
 
         assertThat(cluster.faults())
-                .containsExactlyInAnyOrder("crash before replication for SET " + KEY, "crash of " + master.name());
+                .containsExactlyInAnyOrder(
+                        "request all commands=SET key=" + KEY + " crash=before-replication", "crash " + master.name());
         assertThat(cluster.recentEvents()).anyMatch(line -> line.endsWith(master.name() + ": crashed"));
         cluster.await().fastForward().masterOf(KEY).is(replica);
         assertThat(replica.execute("GET", KEY)).isNull();
@@ -498,8 +499,9 @@ abstract class RequestFaultsTest {
         RequestFault fault = cluster.when(command("GET").key(KEY).on(master)).answerError(LOADING);
         client.call("GET", KEY);
 
-        assertThat(cluster.network().faults()).containsExactly("LOADING for GET " + KEY + " on " + master.name());
-        assertThat(cluster.describe()).contains("LOADING for GET " + KEY);
+        String description = "request " + master.name() + " commands=GET key=" + KEY + " error=LOADING";
+        assertThat(cluster.network().faults()).containsExactly(description);
+        assertThat(cluster.describe()).contains(description);
         assertThat(fault.isActive()).isTrue();
         cluster.network().heal();
 
@@ -507,7 +509,7 @@ abstract class RequestFaultsTest {
         assertThat(fault.isActive()).isFalse();
         assertThat(cluster.faults()).isEmpty();
         assertThat(cluster.timeline().jsonLines())
-                .contains("\"what\":\"LOADING for GET " + KEY + " on " + master.name() + "\"")
+                .contains("\"what\":\"" + description + "\"")
                 .contains("\"what\":\"client GET " + KEY + "\"")
                 .contains("\"stopped\":1");
     }

@@ -135,7 +135,7 @@ class HeldLoadingTest {
             redis.node(0).crash();
             assertThatThrownBy(() -> redis.node(1).holdLoading(LoadCause.FULL_SYNC))
                     .isInstanceOf(AwaitTimeoutException.class);
-            assertThat(redis.faults()).containsExactly("crash of node-1");
+            assertThat(redis.faults()).containsExactly("crash node-1");
         }
     }
 

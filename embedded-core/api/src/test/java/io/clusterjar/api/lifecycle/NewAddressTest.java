@@ -133,7 +133,7 @@ class NewAddressTest {
 
             assertThat(crashed.state()).isEqualTo(NodeState.DOWN);
             assertThat(crashed.address()).isEqualTo(original.get(3));
-            assertThat(cluster.faults()).containsExactly("crash of node-4");
+            assertThat(cluster.faults()).containsExactly("crash node-4");
             assertThatThrownBy(() -> removed.restartAtNewAddress(OldAddress.REFUSED))
                     .hasMessageContaining("node-5 was removed");
             cluster.reset();

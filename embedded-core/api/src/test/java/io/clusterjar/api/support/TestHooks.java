@@ -2,13 +2,10 @@ package io.clusterjar.api.support;
 
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.Network;
-import io.clusterjar.Plane;
 import io.clusterjar.Storage;
 import io.clusterjar.engine.config.InjectedBug;
-import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.runtime.DiskFactory;
 import java.lang.reflect.AccessibleObject;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -41,18 +38,6 @@ public final class TestHooks {
             open(Network.class.getDeclaredField("isLocalAddress")).set(network, isLocal);
             return network;
         });
-    }
-
-    /** Returns the internal counterpart of a public enum constant. */
-    public static Object internal(Enum<?> constant) {
-        return call(() ->
-                open(constant.getDeclaringClass().getDeclaredMethod("internal")).invoke(constant));
-    }
-
-    /** Returns the internal counterparts of planes. */
-    public static StreamPlane[] internal(Set<Plane> planes) {
-        return (StreamPlane[]) call(
-                () -> open(Plane.class.getDeclaredMethod("internal", Set.class)).invoke(null, planes));
     }
 
     private static <T extends AccessibleObject> T open(T member) {

@@ -48,7 +48,7 @@ class TimelineTest {
 
             assertThat(json.lines()).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
             assertThat(json)
-                    .contains("\"kind\":\"fault-begun\"", "\"kind\":\"fault-ended\"", "isolation of [node-2]")
+                    .contains("\"kind\":\"fault-begun\"", "\"kind\":\"fault-ended\"", "isolate node-2")
                     .contains("\"kind\":\"suspected\",\"lane\":\"node-1\",\"other\":\"node-2\"")
                     .contains("\"other\":\"node-2\",\"byQuorum\":1")
                     .contains("\"kind\":\"vote-granted\"", "\"kind\":\"elected\"", "\"kind\":\"election-asked\"")
@@ -129,7 +129,7 @@ class TimelineTest {
             assertThat(text.lines()).allMatch(line -> line.length() <= 120);
             assertThat(text)
                     .contains("            1 2 3 4 5 6\n")
-                    .containsPattern("00:0\\d\\.\\d{3}  M M M r r r  1 +fault 1 begins: isolation of node-2\\n")
+                    .containsPattern("00:0\\d\\.\\d{3}  M M M r r r  1 +fault 1 begins: isolate node-2\\n")
                     .containsPattern("M M M r r r  1 +node-5: is elected master, epoch \\d+, 2 votes")
                     .containsPattern("M r M r M r +node-2: is a replica of node-5")
                     .containsPattern("\\. r M r M r +node-1: crashed")

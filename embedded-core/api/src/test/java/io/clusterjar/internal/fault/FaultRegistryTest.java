@@ -8,10 +8,10 @@ import io.clusterjar.Fault;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.access.Handles;
-import io.clusterjar.internal.fault.FaultRegistry.Category;
 import io.clusterjar.internal.fault.FaultRegistry.Entry;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class FaultRegistryTest {
         cluster.close();
     }
 
-    /** Injects one fault of each category, in the reverse of the listing order. */
+    /** Injects one fault of each group that is listed or healed separately. */
     private List<Fault> injectOneOfEach() {
         ClusterNode target = cluster.masters().stream()
                 .filter(master -> master != cluster.masterOf("k"))
@@ -46,14 +46,14 @@ class FaultRegistryTest {
     }
 
     @Test
-    void shouldListByCategoryWhenFaultsWereInjectedInAnotherOrder() {
-        injectOneOfEach();
+    void shouldListNetworkFaultsFirstAndEachGroupOldestFirst() {
+        List<Fault> faults = injectOneOfEach();
 
-        assertThat(registry.active()).extracting(Entry::category).containsExactly(Category.values());
-        assertThat(ids()).containsExactly(6L, 5L, 4L, 3L, 2L, 1L);
-        assertThat(registry.active())
-                .extracting(entry -> entry.fault().description())
-                .isEqualTo(cluster.faults());
+        assertThat(ids()).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+        assertThat(cluster.faults())
+                .isEqualTo(Stream.of(2, 3, 4, 5, 1, 0)
+                        .map(index -> faults.get(index).description())
+                        .toList());
     }
 
     @Test
@@ -75,7 +75,7 @@ class FaultRegistryTest {
 
         cluster.network().heal();
 
-        assertThat(ids()).containsExactly(2L, 1L);
+        assertThat(ids()).containsExactly(1L, 2L);
     }
 
     @Test

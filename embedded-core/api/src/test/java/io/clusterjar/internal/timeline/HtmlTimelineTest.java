@@ -70,7 +70,7 @@ class HtmlTimelineTest {
 
         assertThat(shown.answer())
                 .contains("\"lanes\":\"node-1,node-4,node-2,node-5,node-3,node-6,z1\"")
-                .contains("\"faults\":[\"1  isolation of node-2\"]")
+                .contains("\"faults\":[\"1  isolate node-2\"]")
                 .containsPattern("\"violation\":\\[\"10:\\d\\d\\.\\d{3}  node-2: a is lost\"]")
                 .endsWith("\"wrong\":[]}");
         assertThat(shown.number("lanes")).isEqualTo(7);
@@ -126,7 +126,7 @@ class HtmlTimelineTest {
                 .contains("\"dropless\":0,\"busless\":0")
                 .containsPattern("\"found\":\\[\"10:\\d\\d\\.\\d{3}node-5 is elected master, epoch 7, 2 votes\"]")
                 .contains("\"near\":true,\"dark\":true")
-                .containsPattern("\"tip\":\"fault 1: isolation of .*node-2 → node-\\d bus: \\d");
+                .containsPattern("\"tip\":\"fault 1: isolate .*node-2 → node-\\d bus: \\d");
     }
 
     @Test

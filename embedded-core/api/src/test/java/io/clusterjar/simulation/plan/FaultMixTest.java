@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("once")
 @Tag("slow")
+@SuppressWarnings("deprecation") // a mix still generates the released records
 class FaultMixTest {
     private static final Topology SIX = new Topology(3, 1, 15_000);
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);

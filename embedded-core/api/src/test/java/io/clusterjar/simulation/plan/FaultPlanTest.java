@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings("deprecation") // also tests the released records
 class FaultPlanTest {
     @ParameterizedTest
     @ValueSource(
@@ -56,7 +57,7 @@ class FaultPlanTest {
     void shouldRejectANumberThatOverflows() {
         assertThatThrownBy(() -> FaultPlan.parse("@1+1 move node-1 from=99999999999"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("from=99999999999 is out of range");
+                .hasMessageContaining("from=99999999999 must be between 0 and 16383");
     }
 
     @Test
@@ -68,9 +69,9 @@ class FaultPlanTest {
                   # and the other one
                 @5000+10 slow node-2 rest latency=1000; @6000+10 crash node-3 mode=power_loss
                 """).toString()).isEqualTo("""
-                        @100+2000 cut node-1,client(inside) rest planes=CLIENT,BUS mode=RESET
-                        @5000+10 slow node-2 rest latency=1000 jitter=0
-                        @6000+10 crash node-3 mode=POWER_LOSS
+                        @100ms+2s isolate node-1,client(inside) mode=reset planes=client,bus
+                        @5s+10ms latency node-2 rest latency=1ms
+                        @6s+10ms crash node-3 powerLoss=true
                         """);
     }
 
@@ -114,7 +115,7 @@ class FaultPlanTest {
                 "@1+1 requests client(c) delay=5",
                 "@1+1 requests node-1 delay=5 drop=AFTER_REPLY",
                 "@1+1 requests node-1 nth=-1 delay=5",
-                "@1+1 requests node-1 key=a(b) delay=5"
+                "@1+1 requests node-1 key=a;b delay=5"
             })
     void shouldRefuseWhenAPlanCannotBeRead(String text) {
         assertThatThrownBy(() -> FaultPlan.parse(text)).isInstanceOf(IllegalArgumentException.class);
@@ -123,10 +124,9 @@ class FaultPlanTest {
     @Test
     void shouldNameTheStepAndTheValidValuesWhenAStepIsInvalid() {
         assertThatThrownBy(() -> FaultPlan.parse("@1+1 crash node-1; @5+5 crash node-2 mode=FOO"))
-                .hasMessage(
-                        "step=@5+5 crash node-2 mode=FOO: fault=crash node-2 mode=FOO: mode=FOO must be one of [PROCESS, "
-                                + "POWER_LOSS]");
-        assertThatThrownBy(() -> FaultPlan.parse("@5+5 explode node-2")).hasMessageContaining("use one of [cut, ");
+                .hasMessage("step=@5+5 crash node-2 mode=FOO: mode=FOO must be one of [process, power-loss]");
+        assertThatThrownBy(() -> FaultPlan.parse("@5+5 explode node-2"))
+                .hasMessageContaining("use one of [partition, ");
     }
 
     @Test
@@ -159,7 +159,7 @@ class FaultPlanTest {
     @ParameterizedTest
     @MethodSource("specs")
     void shouldRoundTripFaultsThatAreBuiltInCode(FaultSpec fault) {
-        assertThat(FaultText.parse(fault.toString())).isEqualTo(fault);
+        assertThat(FaultSpec.parse(fault.toString())).isEqualTo(fault);
     }
 
     @Test
@@ -191,7 +191,7 @@ class FaultPlanTest {
 
         assertThatThrownBy(() -> simulation.faults(plan))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("step=@5+5 " + fault + ": " + why);
+                .hasMessageContaining("step=@5ms+5ms " + FaultSpec.parse(fault) + ": " + why);
         assertThatThrownBy(() -> simulation.runSeed(1, plan)).hasMessageContaining(why);
         assertThatThrownBy(() ->
                         simulation.prepare(simulation.runSeed(1).replayLine().replace("size=3x1", "size=3x0")
@@ -247,8 +247,8 @@ class FaultPlanTest {
     void shouldKeepALaterClockFaultWhenAnEarlierOneEnds() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(1).startStepped(1)) {
             for (String fault : List.of("skew node-1 by=%s000", "drift node-1 rate=%s")) {
-                Fault earlier = FaultText.parse(fault.formatted(3)).inject(cluster);
-                Fault later = FaultText.parse(fault.formatted(2)).inject(cluster);
+                Fault earlier = FaultSpec.parse(fault.formatted(3)).inject(cluster);
+                Fault later = FaultSpec.parse(fault.formatted(2)).inject(cluster);
                 earlier.close();
                 assertThat(later.isActive()).isTrue();
             }

@@ -26,7 +26,7 @@ class OrderTest {
     }
 
     private static Fault inject(EmbeddedCluster cluster, String fault) {
-        return FaultText.parse(fault).inject(cluster);
+        return FaultSpec.parse(fault).inject(cluster);
     }
 
     @ParameterizedTest
@@ -40,22 +40,22 @@ class OrderTest {
                 "wipe node-6"
             })
     void shouldRoundTripThroughText(String text) {
-        assertThat(FaultText.parse(text)).hasToString(text).isEqualTo(FaultText.parse(text));
+        assertThat(FaultPlan.parse("@1+1 " + text).inOneLine()).isEqualTo("@1+1 " + text);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            failover masters                | failover masters: this fault applies only to replicas
-            wipe master(cart)               | wipe master(cart): this fault applies only to replicas
+            failover masters                | node=masters must be replicas
+            wipe master(cart)               | node=master(cart) must be replicas
             config node-1 no-such-thing=1   | Unknown option
             config node-1 hz=fast           | hz=fast
             config node-1 tcp-backlog=7     | can't set immutable config
             config node-1 port=7777         | port=7777: a fault plan cannot change a node's address
             move node-1 from=16384          | from=16384 must be between 0 and 16383
-            config node-1                   | exactly one name=value is required
+            config node-1                   | name= is missing
             """)
     void shouldRejectInvalidActions(String text, String message) {
-        assertThatThrownBy(() -> FaultText.parse(text))
+        assertThatThrownBy(() -> FaultSpec.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }

@@ -175,7 +175,7 @@ class SimulateCommandTest {
 
         assertThat(result.err()).contains("warning: cannot write " + file);
         assertThat(result.out())
-                .contains("@500+4000 cut node-1 rest", "Other failing seeds", "FAILED: 2 of 2 seeds")
+                .contains("@500ms+4s isolate node-1", "Other failing seeds", "FAILED: 2 of 2 seeds")
                 .doesNotContain("Timeline:");
     }
 

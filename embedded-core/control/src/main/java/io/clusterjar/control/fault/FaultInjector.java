@@ -60,6 +60,7 @@ final class FaultInjector {
             case SPEED, FREEZE -> throw injectedElsewhere(spec, "PUT /v1/clock");
             case MIGRATION -> throw injectedElsewhere(spec, "POST /v1/reshard with holdAt");
             case CHAOS -> throw injectedElsewhere(spec, "chaos(..) in Java");
+            case RING, BRIDGE, FAILOVER, CONFIG, MOVE, WIPE -> throw injectedElsewhere(spec, "inject(..) in Java");
         };
     }
 

@@ -28,12 +28,12 @@ class FaultDescriptionsTest {
             assertThat(FaultView.of(cluster))
                     .extracting(FaultView::description)
                     .containsExactly(
-                            "isolation of node-1",
+                            "isolate node-1",
                             "partition from shop to node-2 (reset)",
                             "latency 200ms between node-1 and node-2 (bus only)",
                             "loss 0.5 on node-2",
                             "bandwidth 1000 B/s on all links",
-                            "crash of node-2");
+                            "crash node-2");
         }
     }
 }

@@ -71,8 +71,8 @@ class EventStreamTest {
             redis.node(0).pause();
             assertThat(events.next().get("lane").asText()).isEqualTo("node-1");
             redis.network().isolate(redis.node(0));
-            assertThat(events.next().get("text").asText()).isEqualTo("fault 2 begins: isolation of node-1");
-            assertThat(api.get("/v1/timeline?format=text").text()).contains("fault 2 begins: isolation of node-1\n");
+            assertThat(events.next().get("text").asText()).isEqualTo("fault 2 begins: isolate node-1");
+            assertThat(api.get("/v1/timeline?format=text").text()).contains("fault 2 begins: isolate node-1\n");
             assertThat(api.get("/v1/timeline").text()).contains("\"faultId\":2");
 
             redis.reset();

@@ -1,7 +1,7 @@
 package io.clusterjar.internal.simulation.plan;
 
+import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.BusMessageType;
-import io.clusterjar.CrashMode;
 import io.clusterjar.CutMode;
 import io.clusterjar.LoadCause;
 import io.clusterjar.Moment;
@@ -10,16 +10,12 @@ import io.clusterjar.Plane;
 import io.clusterjar.RedisError;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
-import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.FaultStep;
-import io.clusterjar.simulation.plan.Order;
-import io.clusterjar.simulation.plan.RequestTrouble;
-import io.clusterjar.simulation.plan.Restart;
 import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.simulation.plan.Topology;
-import io.clusterjar.simulation.plan.Weakness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +23,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Generates one plan from a {@link FaultMix}. */
 public final class FaultPlanGenerator {
@@ -103,7 +100,7 @@ public final class FaultPlanGenerator {
     private boolean isApplicable(FaultMix.Kind kind) {
         return switch (kind) {
             case HALVES, PAIR -> topology.servers() > 1;
-            case RING -> topology.servers() >= FaultSelectors.MIN_RING_SERVERS;
+            case RING -> topology.servers() >= TopologyCheck.MIN_RING_SERVERS;
             case BRIDGE -> topology.servers() > 2;
             case MESSAGES -> topology.cluster();
             case FAILOVER -> topology.cluster() && topology.replicasPerMaster() > 0;
@@ -115,60 +112,61 @@ public final class FaultPlanGenerator {
 
     private void generateStep(FaultMix.Kind kind, long atMs, long lengthMs) {
         switch (kind) {
-            case ISOLATION -> add(atMs, lengthMs, new FaultSpec.Partition(randomMinority(), Selector.rest()));
+            case ISOLATION -> add(atMs, lengthMs, FaultValue.of(Kind.ISOLATE, "a", randomMinority()));
             case HALVES -> addHalves(atMs, lengthMs);
-            case CUT -> add(atMs, lengthMs, randomPartition(randomMinority(), Selector.rest()));
+            case CUT -> add(atMs, lengthMs, randomCut(FaultValue.of(Kind.ISOLATE, "a", randomMinority())));
             case PAIR -> addPair(atMs, lengthMs);
             case SWIZZLE -> addSwizzle(atMs, lengthMs);
-            case RING -> add(atMs, lengthMs, new FaultSpec.MajoritiesRing(Selector.all()));
+            case RING -> add(atMs, lengthMs, FaultValue.of(Kind.RING, "a", Selector.all()));
             case BRIDGE -> addBridge(atMs, lengthMs);
             case FLAKY ->
-                add(atMs, lengthMs, degradedLink(new Weakness.Flaky(randomMillis(200, 4000), randomMillis(100, 3000))));
-            case LOSSY -> add(atMs, lengthMs, degradedLink(new Weakness.Lossy(random.nextInt(40) / 100.0)));
+                add(atMs, lengthMs, link(Kind.FLAKY, "up", randomMillis(200, 4000), "down", randomMillis(100, 3000)));
+            case LOSSY -> add(atMs, lengthMs, link(Kind.LOSS, "probability", random.nextInt(40) / 100.0));
             case SLOW ->
-                add(atMs, lengthMs, degradedLink(new Weakness.Slow(randomMillis(1, 500), randomMillis(1, 1000))));
-            case NARROW -> add(atMs, lengthMs, degradedLink(new Weakness.Narrow(bytesPerSecond())));
-            case CRASH -> {
-                CrashMode mode = pick(CrashMode.values());
-                addStop(atMs, lengthMs, node -> new FaultSpec.Crash(select(node), mode));
-            }
-            case PAUSE -> addStop(atMs, lengthMs, node -> new FaultSpec.Pause(select(node)));
-            case SKEW -> {
-                Duration difference = Duration.ofMillis(random.nextInt(120_000) - 60_000);
-                add(atMs, lengthMs, new FaultSpec.Skew(select(randomServer()), difference));
-            }
-            case DRIFT -> {
-                double rate = (50 + random.nextInt(150)) / 100.0;
-                add(atMs, lengthMs, new FaultSpec.Drift(select(randomServer()), rate));
-            }
+                add(
+                        atMs,
+                        lengthMs,
+                        link(Kind.LATENCY, "latency", randomMillis(1, 500), "jitter", randomMillis(1, 1000)));
+            case NARROW -> add(atMs, lengthMs, link(Kind.BANDWIDTH, "bytesPerSecond", bytesPerSecond()));
+            case CRASH -> addStop(atMs, lengthMs, Kind.CRASH, "powerLoss", random.nextInt(2) == 1);
+            case PAUSE -> addStop(atMs, lengthMs, Kind.PAUSE);
+            case SKEW ->
+                add(atMs, lengthMs, onNode(Kind.SKEW, "offset", Duration.ofMillis(random.nextInt(120_000) - 60_000)));
+            case DRIFT -> add(atMs, lengthMs, onNode(Kind.DRIFT, "rate", (50 + random.nextInt(150)) / 100.0));
             case DISK -> addDiskFault(atMs, lengthMs);
             case MESSAGES -> addMessageFault(atMs, lengthMs);
             case FAILOVER -> addFailover(atMs);
             case CONFIG -> {
                 String[] setting = pick(SETTINGS).split("=");
-                add(atMs, lengthMs, new Order.Setting(select(randomServer()), setting[0], setting[1]));
+                add(atMs, lengthMs, onNode(Kind.CONFIG, "name", setting[0], "value", setting[1]));
             }
-            case MOVE ->
-                add(atMs, lengthMs, new Order.Move(Selector.masterOf(randomKey()), random.nextInt(Slots.COUNT)));
-            case WIPE -> addWipe(atMs, lengthMs);
+            case MOVE -> {
+                Selector target = Selector.masterOf(randomKey());
+                add(atMs, lengthMs, FaultValue.of(Kind.MOVE, "node", target, "from", random.nextInt(Slots.COUNT)));
+            }
+            case WIPE -> addStop(atMs, lengthMs, Kind.WIPE); // no effect unless the node is then a replica
             case REQUESTS -> addRequestFault(atMs, lengthMs);
             case RELOCATE ->
-                addStop(atMs, lengthMs, node -> new Restart.Relocate(select(node), pick(OldAddress.values())));
+                addStop(
+                        atMs,
+                        lengthMs,
+                        node -> FaultValue.of(Kind.ADDRESS, "node", node, "oldAddress", pick(OldAddress.values())));
             case LOADING -> addLoading(atMs, lengthMs);
             case SLICE ->
-                addStreamFault(atMs, lengthMs, new Weakness.Slice(1 + random.nextInt(64), randomMillis(1, 5)));
-            case CLOSE -> addStreamFault(atMs, lengthMs, new Weakness.CloseAfter(random.nextInt(4096)));
+                addStreamFault(
+                        atMs, lengthMs, Kind.SLICE, "maxBytes", 1 + random.nextInt(64), "gap", randomMillis(1, 5));
+            case CLOSE -> addStreamFault(atMs, lengthMs, Kind.CLOSE_AFTER, "bytes", random.nextInt(4096));
             case IDLE -> {
                 Duration timeout = Duration.ofMillis(1 + (long) (random.nextDouble() * lengthMs / 2));
-                addStreamFault(atMs, lengthMs, new Weakness.DropIdle(timeout));
+                addStreamFault(atMs, lengthMs, Kind.DROP_IDLE, "timeout", timeout);
             }
         }
     }
 
     /** Adds a step unless it would start after the end of the run. */
-    private void add(long atMs, long lengthMs, FaultSpec fault) {
+    private void add(long atMs, long lengthMs, FaultValue fault) {
         if (atMs < durationMs) {
-            steps.add(new FaultStep(Duration.ofMillis(atMs), Duration.ofMillis(lengthMs), fault));
+            steps.add(new FaultStep(Duration.ofMillis(atMs), Duration.ofMillis(lengthMs), fault.spec()));
         }
     }
 
@@ -227,21 +225,21 @@ public final class FaultPlanGenerator {
         int cut = 1 + random.nextInt(all.length - 1);
         Selector left = select(Arrays.copyOf(all, cut));
         Selector right = select(Arrays.copyOfRange(all, cut, all.length));
-        add(atMs, lengthMs, randomPartition(left, right));
+        add(atMs, lengthMs, randomCut(FaultValue.of(Kind.PARTITION, "a", left, "b", right)));
     }
 
     private void addPair(long atMs, long lengthMs) {
         int[] all = shuffled();
-        add(atMs, lengthMs, randomPartition(select(all[0]), select(all[1])));
+        add(atMs, lengthMs, randomCut(FaultValue.of(Kind.PARTITION, "a", select(all[0]), "b", select(all[1]))));
     }
 
-    private FaultSpec randomPartition(Selector a, Selector b) {
+    private FaultValue randomCut(FaultValue sides) {
         EnumSet<Plane> planes = EnumSet.allOf(Plane.class);
         if (random.nextInt(3) == 0) {
             planes = EnumSet.of(pick(Plane.values()));
         }
         boolean oneWay = random.nextInt(3) == 0;
-        return new FaultSpec.Partition(a, b, planes, oneWay, pick(CutMode.values()));
+        return sides.with("planes", planes, "oneWay", oneWay, "mode", pick(CutMode.values()));
     }
 
     /** Isolates nodes one by one, and reconnects them in a different order. */
@@ -251,7 +249,7 @@ public final class FaultPlanGenerator {
         for (int i = 0; i < count; i++) {
             long startMs = atMs + (long) (random.nextDouble() * lengthMs / 2);
             long endMs = atMs + lengthMs / 2 + (long) (random.nextDouble() * lengthMs / 2);
-            add(startMs, endMs - startMs, new FaultSpec.Partition(select(all[i]), Selector.rest()));
+            add(startMs, endMs - startMs, FaultValue.of(Kind.ISOLATE, "a", select(all[i])));
         }
     }
 
@@ -260,19 +258,19 @@ public final class FaultPlanGenerator {
         int half = (all.length - 1) / 2;
         Selector left = select(Arrays.copyOf(all, half));
         Selector right = select(Arrays.copyOfRange(all, half, all.length - 1));
-        add(atMs, lengthMs, new FaultSpec.Bridge(left, right));
+        add(atMs, lengthMs, FaultValue.of(Kind.BRIDGE, "a", left, "b", right));
     }
 
-    private FaultSpec degradedLink(Weakness weakness) {
+    private FaultValue link(Kind kind, Object... arguments) {
         Selector selector = random.nextInt(4) == 0 ? Selector.all() : select(randomServer());
-        return new FaultSpec.WeakLink(selector, Selector.rest(), weakness);
+        return FaultValue.of(kind, arguments).with("a", selector);
     }
 
     /** Adds a fault on all or half of the client connections of one or all servers. */
-    private void addStreamFault(long atMs, long lengthMs, Weakness weakness) {
+    private void addStreamFault(long atMs, long lengthMs, Kind kind, Object... arguments) {
         Selector servers = random.nextInt(2) == 0 ? Selector.all() : select(randomServer());
-        Weakness chosen = random.nextInt(2) == 0 ? weakness : new Weakness.Restricted(weakness, 0.5, false);
-        add(atMs, lengthMs, new FaultSpec.WeakLink(servers, Selector.rest(), EnumSet.of(Plane.CLIENT), chosen));
+        double share = random.nextInt(2) == 0 ? 1 : 0.5;
+        add(atMs, lengthMs, FaultValue.of(kind, arguments).with("a", servers, "planes", Plane.CLIENT, "share", share));
     }
 
     /** Returns 2,000 to 200,000. A cluster bus ping is at least 2,000 bytes. */
@@ -282,16 +280,20 @@ public final class FaultPlanGenerator {
 
     // ---- nodes
 
-    private interface StopFault {
-        FaultSpec of(int node);
+    private FaultValue onNode(Kind kind, Object... arguments) {
+        return FaultValue.ofNode(kind, select(randomServer()), arguments);
+    }
+
+    private void addStop(long atMs, long lengthMs, Kind kind, Object... arguments) {
+        addStop(atMs, lengthMs, node -> FaultValue.ofNode(kind, node, arguments));
     }
 
     /** Stops a node for the length of the fault, if enough other nodes keep running. */
-    private void addStop(long atMs, long lengthMs, StopFault fault) {
+    private void addStop(long atMs, long lengthMs, Function<Selector, FaultValue> fault) {
         int node = randomServer();
         if (canStop(node, atMs)) {
             stoppedUntilMs[node] = atMs + lengthMs;
-            add(atMs, lengthMs, fault.of(node));
+            add(atMs, lengthMs, fault.apply(select(node)));
         }
     }
 
@@ -325,50 +327,41 @@ public final class FaultPlanGenerator {
 
     /** Adds a disk fault. A failing disk counts as stopping the node, which exits if it cannot write. */
     private void addDiskFault(long atMs, long lengthMs) {
-        FaultSpec.DiskTrouble.Kind kind = pick(FaultSpec.DiskTrouble.Kind.values());
-        if (kind == FaultSpec.DiskTrouble.Kind.SLOW) {
-            add(atMs, lengthMs, new FaultSpec.DiskTrouble(select(randomServer()), kind, randomMillis(1, 2000)));
+        Kind kind = pick(new Kind[] {Kind.FAIL_FSYNC, Kind.FULL_DISK, Kind.SLOW_DISK});
+        if (kind == Kind.SLOW_DISK) {
+            add(atMs, lengthMs, FaultValue.ofNode(kind, select(randomServer()), "duration", randomMillis(1, 2000)));
         } else {
-            addStop(atMs, lengthMs, node -> new FaultSpec.DiskTrouble(select(node), kind, Duration.ZERO));
+            addStop(atMs, lengthMs, kind);
         }
     }
 
     private void addFailover(long atMs) {
-        Order.Failover.Mode mode = random.nextInt(3) == 0 ? Order.Failover.Mode.FORCE : Order.Failover.Mode.AGREED;
-        add(atMs, 0, new Order.Failover(Selector.replicaOf(randomKey()), mode));
+        String mode = random.nextInt(3) == 0 ? "force" : "default";
+        add(atMs, 0, FaultValue.ofNode(Kind.FAILOVER, Selector.replicaOf(randomKey()), "mode", mode));
     }
 
     /** Adds a request fault, usually for one of the first matching requests. */
     private void addRequestFault(long atMs, long lengthMs) {
         Moment moment = pick(Moment.values());
         int kind = random.nextInt(4);
-        long nth = random.nextInt(3) == 0 && kind < 2 ? 0 : 1 + random.nextInt(20);
-        if (kind == 3) {
-            addStop(atMs, lengthMs, node -> requestFault(node, nth, new RequestTrouble.Happening.Crash(moment)));
-            return;
-        }
-        RequestTrouble.Happening action =
+        Integer nth = random.nextInt(3) == 0 && kind < 2 ? null : Integer.valueOf(1 + random.nextInt(20));
+        FaultValue fault =
                 switch (kind) {
-                    case 0 -> new RequestTrouble.Happening.Refusal(pick(ERRORS));
-                    case 1 -> new RequestTrouble.Happening.Delay(randomMillis(1, 2000));
-                    default -> new RequestTrouble.Happening.Drop(moment);
+                    case 0 -> FaultValue.of(Kind.REQUEST, "nth", nth, "error", pick(ERRORS));
+                    case 1 -> FaultValue.of(Kind.REQUEST, "nth", nth, "delay", randomMillis(1, 2000));
+                    default -> FaultValue.of(Kind.REQUEST, "nth", nth, kind == 2 ? "drop" : "crash", moment);
                 };
-        add(atMs, lengthMs, requestFault(randomServer(), nth, action));
-    }
-
-    private RequestTrouble requestFault(int node, long nth, RequestTrouble.Happening action) {
-        return new RequestTrouble(select(node), "", "", nth, action);
+        if (fault.has("crash")) {
+            addStop(atMs, lengthMs, node -> fault.with("nodes", node));
+        } else {
+            add(atMs, lengthMs, fault.with("nodes", select(randomServer())));
+        }
     }
 
     /** Adds a held load. A full synchronisation has no effect if the node is not a replica at that time. */
     private void addLoading(long atMs, long lengthMs) {
         LoadCause cause = topology.replicasPerMaster() > 0 ? pick(LoadCause.values()) : LoadCause.RESTART;
-        addStop(atMs, lengthMs, node -> new Restart.Loading(select(node), cause));
-    }
-
-    /** Adds a wipe, which has no effect if the node is not a replica at that time. */
-    private void addWipe(long atMs, long lengthMs) {
-        addStop(atMs, lengthMs, node -> new Order.Wipe(select(node)));
+        addStop(atMs, lengthMs, Kind.LOADING, "cause", cause);
     }
 
     /**
@@ -379,17 +372,10 @@ public final class FaultPlanGenerator {
     private void addMessageFault(long atMs, long lengthMs) {
         BusMessageType type = pick(BusMessageType.values());
         Selector receiver = select(randomServer());
-        FaultSpec.Messages.Action action = pick(FaultSpec.Messages.Action.values());
-        boolean lost = action == FaultSpec.Messages.Action.DROP
+        Kind kind = pick(new Kind[] {Kind.HOLD_MESSAGES, Kind.DROP_MESSAGES, Kind.DUPLICATE_MESSAGES});
+        boolean lost = kind == Kind.DROP_MESSAGES
                 && (type == BusMessageType.PING || type == BusMessageType.PONG || type == BusMessageType.MEET);
-        boolean doubled = action == FaultSpec.Messages.Action.DUPLICATE && type == BusMessageType.FAILOVER_AUTH_ACK;
-        add(
-                atMs,
-                lengthMs,
-                new FaultSpec.Messages(
-                        EnumSet.of(type),
-                        Selector.all(),
-                        receiver,
-                        lost || doubled ? FaultSpec.Messages.Action.HOLD : action));
+        boolean doubled = kind == Kind.DUPLICATE_MESSAGES && type == BusMessageType.FAILOVER_AUTH_ACK;
+        add(atMs, lengthMs, FaultValue.of(lost || doubled ? Kind.HOLD_MESSAGES : kind, "b", receiver, "types", type));
     }
 }

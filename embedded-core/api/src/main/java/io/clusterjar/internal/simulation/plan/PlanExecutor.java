@@ -1,9 +1,10 @@
 package io.clusterjar.internal.simulation.plan;
 
 import io.clusterjar.Fault;
-import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.util.CleanupSteps;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.fault.FaultInjector;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -14,7 +15,7 @@ import java.util.function.BiConsumer;
 
 /** Injects and heals the steps of a plan, in a simulation or a live deployment. Used while no node is executing. */
 public final class PlanExecutor {
-    private final RedisDeployment deployment;
+    private final Deployment deployment;
     private final Scheduler scheduler;
     private final BiConsumer<FaultStep, Fault> onInjected;
     private final List<Fault> activeFaults = new ArrayList<>();
@@ -26,7 +27,7 @@ public final class PlanExecutor {
         void schedule(FaultStep step, Duration delay, Runnable task);
     }
 
-    public PlanExecutor(RedisDeployment deployment, Scheduler scheduler, BiConsumer<FaultStep, Fault> onInjected) {
+    public PlanExecutor(Deployment deployment, Scheduler scheduler, BiConsumer<FaultStep, Fault> onInjected) {
         this.deployment = deployment;
         this.scheduler = scheduler;
         this.onInjected = onInjected;
@@ -45,8 +46,8 @@ public final class PlanExecutor {
         if (over) {
             return;
         }
-        Internals.launcher(deployment).recorder().record(EventKind.DEPLOYMENT, null, null, "plan: " + step);
-        Fault fault = step.fault().inject(deployment);
+        deployment.launcher().recorder().record(EventKind.DEPLOYMENT, null, null, "plan: " + step);
+        Fault fault = FaultInjector.injectStep(deployment, FaultValue.of(step.fault()));
         activeFaults.add(fault);
         onInjected.accept(step, fault);
         scheduler.schedule(step, step.lasting(), () -> {

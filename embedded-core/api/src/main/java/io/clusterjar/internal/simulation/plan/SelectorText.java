@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 
 /** Parses and formats selectors. */
 public final class SelectorText {
+    public static final Pattern PROXY = Pattern.compile("(twemproxy|predixy)-[1-9]\\d{0,5}");
+
     private static final Pattern NODE = Pattern.compile("node-([1-9]\\d{0,5})");
     private static final Pattern SENTINEL = Pattern.compile("sentinel-([1-9]\\d{0,5})");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
@@ -47,6 +49,26 @@ public final class SelectorText {
         return union(parts);
     }
 
+    /** Returns the parts of a union, or else the selector itself. */
+    public static List<Selector> parts(Selector selector) {
+        return selector instanceof Selector.Several several ? several.parts() : List.of(selector);
+    }
+
+    /** Like {@link #parts}, with one selector for each named node and sentinel. */
+    public static List<Selector> singles(Selector selector) {
+        List<Selector> singles = new ArrayList<>();
+        for (Selector part : parts(selector)) {
+            if (part instanceof Selector.Nodes nodes) {
+                nodes.indices().forEach(index -> singles.add(Selector.nodes(index)));
+            } else if (part instanceof Selector.Sentinels sentinels) {
+                sentinels.indices().forEach(index -> singles.add(Selector.sentinels(index)));
+            } else {
+                singles.add(part);
+            }
+        }
+        return singles;
+    }
+
     /** Returns the union of the parts, in its simplest form. */
     public static Selector union(List<Selector> parts) {
         List<Selector> all = canonicalOrder(parts);
@@ -59,7 +81,7 @@ public final class SelectorText {
         List<Integer> sentinels = new ArrayList<>();
         Set<Selector> others = new LinkedHashSet<>();
         for (Selector part : parts) {
-            for (Selector single : part instanceof Selector.Several several ? several.parts() : List.of(part)) {
+            for (Selector single : parts(part)) {
                 if (single instanceof Selector.Nodes named) {
                     nodes.addAll(named.indices());
                 } else if (single instanceof Selector.Sentinels named) {
@@ -110,6 +132,9 @@ public final class SelectorText {
         if (sentinel.matches()) {
             return Selector.sentinels(Integer.parseInt(sentinel.group(1)) - 1);
         }
+        if (PROXY.matcher(part).matches()) {
+            return new Selector.Proxy(part);
+        }
         if (NUMBER.matcher(part).matches()) {
             throw new IllegalArgumentException("selector=" + text + ": select nodes by name, starting at node-1;"
                     + " the node at index " + part + " is " + nodeName(Integer.parseInt(part)));
@@ -128,7 +153,8 @@ public final class SelectorText {
                     break;
             }
         }
-        throw new IllegalArgumentException("selector=" + text + " is unknown; use node-1, client(name), master(key),"
-                + " replica(key), minority, masters, replicas, sentinel-1, sentinels, all, rest");
+        throw new IllegalArgumentException(
+                "selector=" + text + " is unknown; use node-1, client(name), master(key),"
+                        + " replica(key), minority, masters, replicas, sentinel-1, sentinels, twemproxy-1, predixy-1, clients, all, rest");
     }
 }

@@ -1,31 +1,31 @@
-package io.clusterjar.internal.simulation.plan;
+package io.clusterjar.internal.fault;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import java.util.Comparator;
 import java.util.Optional;
 
 /** The operator steps that replace a lost replica with an empty node. */
-public final class ReplicaReplacement {
-    private final RedisDeployment deployment;
-    private final ClusterNode node;
+final class ReplicaReplacement {
+    private final Deployment deployment;
+    private final Server node;
     private final String lostId;
     private boolean restarted;
     private boolean joined;
 
     /** Must be called before the node is lost, to capture its ID. */
-    public ReplicaReplacement(RedisDeployment deployment, ClusterNode node) {
+    ReplicaReplacement(Deployment deployment, Server node) {
         this.deployment = deployment;
         this.node = node;
         this.lostId = node.id();
     }
 
     /** Takes the next step, and returns true when the replacement is complete. */
-    public boolean advance() {
+    boolean advance() {
         if (!restarted) {
-            restarted = FaultCombinators.restartWithoutData(node);
+            restarted =
+                    NodeFaults.tryStart(node, () -> deployment.nodeController().restart(node, true));
             return false;
         }
         boolean forgotten = forgetLostNode();
@@ -36,10 +36,10 @@ public final class ReplicaReplacement {
     /** Makes all nodes forget the lost node, which they would otherwise keep indefinitely. */
     private boolean forgetLostNode() {
         boolean forgotten = true;
-        for (ClusterNode other : deployment.nodes()) {
+        for (Server other : deployment.nodes()) {
             if (!other.isRunning()) {
                 forgotten = false;
-            } else if (Internals.knows(other, lostId)) {
+            } else if (other.knows(lostId)) {
                 forgotten &= RetryingRepair.tryCommand(other, "CLUSTER", "FORGET", lostId);
             }
         }
@@ -50,15 +50,17 @@ public final class ReplicaReplacement {
         if (!node.isRunning()) {
             return false;
         }
-        if (!(deployment instanceof EmbeddedCluster)) {
+        if (!deployment.topology().isCluster()) {
             return true; // it started as a replica, although sentinels may have promoted it
         }
         if (node.isMaster()) {
             masterWithFewestReplicas().ifPresent(master -> {
-                if (Internals.knows(node, master.id())) {
+                if (node.knows(master.id())) {
                     RetryingRepair.tryCommand(node, "CLUSTER", "REPLICATE", master.id());
                 } else {
-                    RetryingRepair.tryCommand(node, "CLUSTER", "MEET", master.host(), Integer.toString(master.port()));
+                    Address address = master.clientAddress();
+                    RetryingRepair.tryCommand(
+                            node, "CLUSTER", "MEET", address.host(), Integer.toString(address.port()));
                 }
             });
         }
@@ -66,10 +68,10 @@ public final class ReplicaReplacement {
     }
 
     /** Returns the master with the fewest replicas. */
-    private Optional<ClusterNode> masterWithFewestReplicas() {
+    private Optional<Server> masterWithFewestReplicas() {
         return deployment.masters().stream()
                 .filter(master -> !master.slots().isEmpty())
                 .min(Comparator.comparingInt(
-                        (ClusterNode master) -> deployment.replicasOf(master).size()));
+                        (Server master) -> deployment.replicasOf(master).size()));
     }
 }

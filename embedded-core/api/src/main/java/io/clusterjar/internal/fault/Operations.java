@@ -1,0 +1,116 @@
+package io.clusterjar.internal.fault;
+
+import io.clusterjar.ActiveFault.Kind;
+import io.clusterjar.CrashMode;
+import io.clusterjar.Fault;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.reshard.SlotMigration;
+import io.clusterjar.internal.reshard.SlotMigrationFault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Injects the faults that consist of other faults or of an operator's commands. Each method returns null if the nodes
+ * are not in a state in which the fault has an effect.
+ *
+ * @param step true for a plan step, which notes a rejected command in the timeline instead of throwing
+ */
+record Operations(Deployment deployment, boolean step) {
+    /** Cuts each node off from the nodes opposite it. */
+    @Nullable
+    Fault ring(FaultValue fault, List<String> ring) {
+        int size = ring.size();
+        int reach = (size / 2 + 1) / 2; // neighbours per side; a majority including the node itself
+        List<Fault> cuts = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            for (int j = i + 1; j < size; j++) {
+                if (Math.min(j - i, size - (j - i)) > reach) {
+                    cuts.add(new NetworkFaults(deployment)
+                            .link(FaultValue.of(Kind.PARTITION, "a", ring.get(i), "b", ring.get(j))));
+                }
+            }
+        }
+        return cuts.isEmpty()
+                ? null
+                : CompoundFault.registered(deployment.faultRegistry(), fault.with("a", ring), cuts);
+    }
+
+    @Nullable
+    Fault inject(Server node, FaultValue fault) {
+        Fault effect =
+                switch (fault.kind()) {
+                    case FAILOVER -> failover(node, fault);
+                    case CONFIG -> config(node, fault);
+                    case MOVE -> move(node, (int) fault.integer("from"));
+                    case WIPE -> wipe(node, fault);
+                    default -> throw new IllegalArgumentException(fault + " is not an operation on a node");
+                };
+        return effect == null ? null : CompoundFault.registered(deployment.faultRegistry(), fault, List.of(effect));
+    }
+
+    private @Nullable Fault failover(Server node, FaultValue fault) {
+        String[] command = fault.isSet("mode")
+                ? new String[] {"CLUSTER", "FAILOVER", fault.text("mode").toUpperCase(Locale.ROOT)}
+                : new String[] {"CLUSTER", "FAILOVER"};
+        return node.isRunning() && !node.isMaster() && send(node, command) ? new HealedBy(fault, () -> {}) : null;
+    }
+
+    private @Nullable Fault config(Server node, FaultValue fault) {
+        String name = fault.text("name").toLowerCase(Locale.ROOT);
+        if (!node.isRunning() || !send(node, "CONFIG", "SET", name, fault.text("value"))) {
+            return null;
+        }
+        return new RetryingRepair(
+                deployment,
+                fault,
+                () -> !NodeFaults.isUp(node)
+                        || node.isRunning()
+                                && RetryingRepair.tryCommand(
+                                        node,
+                                        "CONFIG",
+                                        "SET",
+                                        name,
+                                        node.managedNode().initialParameter(name)));
+    }
+
+    private boolean send(Server node, String... command) {
+        if (step) {
+            return RetryingRepair.tryCommand(node, command);
+        }
+        var unused = node.administer(command);
+        return true;
+    }
+
+    /** Starts to move the first stable slot that has keys, from a slot on and wrapping around. */
+    private @Nullable Fault move(Server target, int from) {
+        deployment.requireEmbedded("move");
+        List<Server> sources = deployment.masters().stream()
+                .filter(master -> master != target && master.keyCount() > 0)
+                .toList();
+        for (int i = 0; i < Slots.COUNT && !sources.isEmpty(); i++) {
+            int slot = (from + i) % Slots.COUNT;
+            for (Server owner : sources) {
+                if (new SlotMigration(slot).canStartAt(owner)) {
+                    return new SlotMigrationFault(slot, owner, target, RetryingRepair::tryCommand);
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Skips a master, because its slots could be lost permanently. */
+    private @Nullable Fault wipe(Server node, FaultValue fault) {
+        deployment.requireEmbedded("wipe");
+        if (!NodeFaults.isUp(node) || node.isMaster()) {
+            return null;
+        }
+        ReplicaReplacement replacement = new ReplicaReplacement(deployment, node);
+        var unused = node.crash(CrashMode.PROCESS);
+        return new RetryingRepair(deployment, fault, replacement::advance);
+    }
+}

@@ -1,0 +1,87 @@
+package io.clusterjar.internal.simulation.plan;
+
+import io.clusterjar.ActiveFault.Kind;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.simulation.plan.Selector;
+import io.clusterjar.simulation.plan.Topology;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the reason why a fault or a selector can never have an effect in a topology. */
+public final class TopologyCheck {
+    /** In a smaller ring, every server is a neighbour of all others. */
+    static final int MIN_RING_SERVERS = 4;
+
+    private static final int MIN_MASTERS_FOR_MINORITY = 3;
+
+    private TopologyCheck() {}
+
+    public static Optional<String> problem(FaultValue fault, Topology topology) {
+        if (!fault.type().isInjectable()) {
+            return Optional.of(fault.type().whyNotInjectable());
+        } else if (fault.type().needsCluster() && !topology.cluster()) {
+            return Optional.of(fault.type().name() + " needs a cluster, but this deployment is not one");
+        }
+        return fault.selectors().stream()
+                .flatMap(selector -> problem(selector, topology).stream())
+                .findFirst()
+                .or(() -> problemOfKind(fault, topology));
+    }
+
+    private static Optional<String> problemOfKind(FaultValue fault, Topology topology) {
+        Kind kind = fault.kind();
+        if (kind == Kind.RING && count(fault.selector("a"), topology) < MIN_RING_SERVERS) {
+            return Optional.of(fault + " has no effect: a ring needs at least " + MIN_RING_SERVERS + " nodes");
+        } else if (kind == Kind.MOVE && topology.masters() < 2) {
+            return Optional.of(fault + " needs at least two masters");
+        } else if (fault.has("successor")
+                && count(fault.selector("node").and(fault.selector("successor")), topology) < 2) {
+            return Optional.of(fault + " has no effect: it needs two different nodes");
+        }
+        boolean needsReplicas = kind == Kind.FAILOVER || kind == Kind.WIPE || fault.isSet("cause");
+        return needsReplicas ? problem(Selector.replicas(), topology) : Optional.empty();
+    }
+
+    /** Returns the most servers that a selector can match. */
+    private static int count(Selector selector, Topology topology) {
+        return selector instanceof Selector.Nodes named ? named.indices().size() : topology.servers();
+    }
+
+    public static Optional<String> problem(Selector selector, Topology topology) {
+        if (selector instanceof Selector.Several several) {
+            return several.parts().stream()
+                    .flatMap(part -> problem(part, topology).stream())
+                    .findFirst();
+        } else if (selector instanceof Selector.Nodes nodes) {
+            return firstFrom(nodes.indices(), topology.nodes())
+                    .map(index -> SelectorText.nodeName(index) + " does not exist; the deployment has "
+                            + (topology.nodes() == 1
+                                    ? "only node-1"
+                                    : "node-1 to " + SelectorText.nodeName(topology.nodes() - 1)));
+        } else if (selector instanceof Selector.Sentinels sentinels) {
+            return firstFrom(sentinels.indices(), topology.sentinels())
+                    .map(index -> SelectorText.sentinelName(index) + " does not exist; the number of sentinels is "
+                            + topology.sentinels());
+        } else if ((selector == Selector.replicas() || selector instanceof Selector.ReplicaOf)
+                && topology.replicasPerMaster() == 0) {
+            return Optional.of(selector + " matches nothing: the deployment has no replicas");
+        } else if (selector == Selector.sentinels() && topology.sentinels() == 0) {
+            return Optional.of(selector + " matches nothing: the deployment has no sentinels");
+        } else if (selector == Selector.minority() && topology.masters() < MIN_MASTERS_FOR_MINORITY) {
+            return Optional.of(selector + " matches nothing: it needs at least " + MIN_MASTERS_FOR_MINORITY
+                    + " masters, but the deployment has " + topology.masters());
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Integer> firstFrom(List<Integer> indices, int limit) {
+        return indices.stream().filter(index -> index >= limit).findFirst();
+    }
+
+    /** Returns the part of a selector that can match, if any. */
+    public static Optional<Selector> within(Selector selector, Topology topology) {
+        return SelectorText.singles(selector).stream()
+                .filter(single -> problem(single, topology).isEmpty())
+                .reduce(Selector::and);
+    }
+}
