@@ -91,7 +91,7 @@ public final class DeploymentReport {
         List<Map<ServerProfile, List<List<String>>>> failed = deployment
                 .launcher()
                 .query(() -> deployment.nodes().stream()
-                        .map(node -> node.managedNode().failedRequests())
+                        .map(node -> node.managedNode().failedRequests().all())
                         .toList());
         VersionHints hints = new VersionHints();
         return failed.stream()

@@ -363,7 +363,7 @@ public final class Launcher implements AutoCloseable {
                     lifecycle.launch(node);
                 }
                 node.instance().reset(node.definition().config());
-                node.clearFailedRequests();
+                node.failedRequests().clear();
                 lifecycle.recordMove(node);
             }
             resets.incrementAndGet();

@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.CommandRename;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.intercept.FailedRequests;
 import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.node.CommandServer;
@@ -21,7 +22,6 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.disk.FaultyDisk;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +43,7 @@ public final class ManagedNode {
 
     private final int index;
     private final NodeVersion version;
-    /** Null until a request has failed. */
-    private @Nullable FailedRequestLog failedRequests;
+    private final FailedRequests failedRequests = new FailedRequests();
 
     private final FaultyDisk disk;
     private final NodeAddresses addresses;
@@ -102,27 +101,8 @@ public final class ManagedNode {
                 : definition().config();
     }
 
-    /** Returns the latest requests that failed with {@code ERR}, by the version that rejected them. */
-    public Map<ServerProfile, List<List<String>>> failedRequests() {
-        collectFailedRequests();
-        return failedRequests == null ? Map.of() : failedRequests.all();
-    }
-
-    private void collectFailedRequests() {
-        if (redisInstance instanceof RedisNode embedded
-                && !embedded.inspector().failedRequests().isEmpty()) {
-            if (failedRequests == null) {
-                failedRequests = new FailedRequestLog();
-            }
-            failedRequests.collect(embedded);
-        }
-    }
-
-    void clearFailedRequests() {
-        failedRequests = null;
-        if (redisInstance instanceof RedisNode embedded) {
-            embedded.inspector().clearFailedRequests();
-        }
+    public FailedRequests failedRequests() {
+        return failedRequests;
     }
 
     /** Returns the address that clients connect to. */
@@ -378,7 +358,6 @@ public final class ManagedNode {
             if (redisInstance != null) {
                 lastStatus = redisInstance.status();
                 lastShardId = shardId();
-                collectFailedRequests();
             }
         } catch (OutOfMemoryError e) {
             lastStatus = NodeStatus.NONE; // the node must stop regardless

@@ -192,6 +192,10 @@ public final class RequestRuleRegistry {
                 ? List.of()
                 : rules.stream().filter(rule -> rule.appliesTo(node)).toList();
         managedNode.setRequestRules(new RequestRules(
-                node, applicable, List.copyOf(logs.keySet()), launcher.runtime().time()::nowNs));
+                node,
+                applicable,
+                List.copyOf(logs.keySet()),
+                managedNode.failedRequests(),
+                launcher.runtime().time()::nowNs));
     }
 }

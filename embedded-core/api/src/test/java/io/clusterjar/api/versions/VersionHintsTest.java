@@ -7,7 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.engine.core.FailedRequests;
+import io.clusterjar.engine.intercept.FailedRequests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

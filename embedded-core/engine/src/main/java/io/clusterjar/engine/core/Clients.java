@@ -379,9 +379,9 @@ public final class Clients {
         spare = batch;
     }
 
-    /** Returns false while requests are intercepted, because request faults depend on when replies are sent. */
+    /** Returns false while request faults or a journal are active, which depend on when replies are sent. */
     public boolean mayHoldReplies() {
-        return dispatcher.interceptor() == null;
+        return dispatcher.interceptor() == null && dispatcher.capture().journal() == null;
     }
 
     LargeReplyScheduler largeReplies() {

@@ -59,7 +59,9 @@ final class CommandSkipping implements Skippable {
             calls += command == null ? 0 : command.lifetimeCalls();
         }
         RequestInterceptor interceptor = dispatcher.interceptor();
-        long intercepted = interceptor == null ? 0 : interceptor.stateVersion();
+        RequestJournal journal = dispatcher.capture().journal();
+        long intercepted = (interceptor == null ? 0 : interceptor.stateVersion())
+                + (journal == null ? 0 : journal.changes() << Integer.SIZE);
         return (calls * 2 + (pauses.isIdle() ? 0 : 1)) * 1_000_003 + intercepted;
     }
 }

@@ -44,11 +44,10 @@ public final class Dispatcher {
     private final List<EngineCall> calls = new ArrayList<>();
     private final OutOfMemoryHandler outOfMemoryHandler;
     private final PropagationErrors propagationErrors;
+    private final RequestCapture capture;
     private final WriteProgress progress = new WriteProgress();
-    /** Null unless a test uses request faults or the journal. */
+    /** Null unless a test uses request faults. */
     private @Nullable RequestInterceptor interceptor;
-    /** Null unless requests are recorded. */
-    private @Nullable RequestRecorder recorder;
 
     /** True while the running transaction or script has only read. */
     private boolean unitReadOnly;
@@ -84,6 +83,7 @@ public final class Dispatcher {
         monitors = clients.monitors();
         stats = env.stats();
         outOfMemoryHandler = new OutOfMemoryHandler(env, dataset);
+        capture = new RequestCapture(env, role);
         propagationErrors = new PropagationErrors(env);
     }
 
@@ -93,23 +93,30 @@ public final class Dispatcher {
      * @param libraries returns the name of a client's library
      */
     public void setRequestRules(RequestRules rules, Function<Connection, String> libraries) {
+        capture.setRules(rules, libraries);
         if (interceptor != null) {
             interceptor.setRules(rules);
             removeIdleInterceptor();
-        } else if (!rules.isEmpty()) {
-            interceptor = new RequestInterceptor(env, dataset, role, this, blockedClients, rules, libraries);
+        } else if (!rules.rules().isEmpty()) {
+            interceptor = new RequestInterceptor(env, dataset, this, blockedClients, rules);
         }
     }
 
     /** Starts recording client requests. */
     public RequestRecorder record(NodeRecorder node) {
-        recorder = new RequestRecorder(node, execution, role, env, dataset);
+        RequestRecorder recorder = new RequestRecorder(node, execution, role, env, dataset);
+        capture.setRecorder(recorder);
         return recorder;
     }
 
-    /** Returns the blocked requests, or an empty list unless requests are intercepted. */
+    /** Returns the blocked requests, or an empty list without a journal. */
     public List<JournalRecord> blockedRequests() {
-        return interceptor == null ? List.of() : interceptor.blockedRequests();
+        RequestJournal journal = capture.journal();
+        return journal == null ? List.of() : journal.blocked(blockedClients);
+    }
+
+    RequestCapture capture() {
+        return capture;
     }
 
     Clients clients() {
@@ -180,6 +187,9 @@ public final class Dispatcher {
         int start = client.out.length();
         client.mutedFromBytes = start;
         boolean blocked = false;
+        if (!retry) {
+            capture.onArrival(client);
+        }
         if (interceptor != null && interceptor.intercept(client, command, args, retry)) {
             blocked = client.blocking != null;
         } else if (command == null) {
@@ -191,7 +201,7 @@ public final class Dispatcher {
                     deniesEarly(client)
                             ? CallerChecks.NOAUTH
                             : Rejection.unknown(args, container, env.config().profile()));
-            env.recordFailedRequest(args);
+            capture.onUnsupported(args);
         } else {
             if (client.lastCommand != command) {
                 client.lastCommand = command;
@@ -229,7 +239,7 @@ public final class Dispatcher {
         if (rejection != null) {
             reject(client, command, rejection);
             if (!command.acceptsArgCount(args.count())) {
-                env.recordFailedRequest(args);
+                capture.onUnsupported(args);
             }
             if (command.trait == CommandTrait.EXEC && !rejection.isRedirect()) {
                 feedMonitors(call.request()); // monitors that saw MULTI must see the transaction end
@@ -281,9 +291,7 @@ public final class Dispatcher {
         replyError(client, rejection.textFor(exec));
         if (client.kind() == Caller.Kind.MASTER) {
             propagationErrors.fromMaster(command, rejection.textFor(exec));
-            if (recorder != null) {
-                recorder.onSkipped(client, null);
-            }
+            capture.onSkipped(client);
         }
     }
 
@@ -297,11 +305,11 @@ public final class Dispatcher {
         }
         client.appendPushes();
         client.markPending();
-        if (recorder != null && !blocked) {
-            recorder.onReply(client, command, args, start, end);
-        }
-        if (interceptor != null && !blocked) {
-            interceptor.afterReply(client, command, args, start, end);
+        if (!blocked) {
+            capture.onReply(client, command, args, start, end);
+            if (interceptor != null) {
+                interceptor.afterReply(client, start, end);
+            }
         }
     }
 
@@ -432,9 +440,7 @@ public final class Dispatcher {
             unitReadOnly &= (request.command().flags & CommandFlag.READONLY) != 0;
         }
         if (writes) {
-            if (recorder != null) {
-                recorder.beforeWrite(request);
-            }
+            capture.beforeWrite(request);
             progress.markStarted();
         }
         call.begin(mayBlock);
@@ -465,28 +471,18 @@ public final class Dispatcher {
         execution.lastCallNs = env.clock().monotonicNs();
         long spentNs = execution.lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
         BlockingState state = request.client().blocking;
-        if (outcome != Outcomes.WAITING) { // a blocked command is counted when it gets its reply
-            boolean failed = recordStats(request.command(), out, start, spentNs, call.isErrorCounted());
-            if (failed && recorder != null && !outermost && !request.caller().isNested()) {
-                recorder.onErrorInTransaction(request, start);
-            }
-            if (failed && isGenericError(out, start)) {
-                env.recordFailedRequest(request.args());
-            }
-            if (failed
-                    && request.caller().kind() == Caller.Kind.MASTER
-                    && !request.caller().isNested()) {
-                propagationErrors.fromMaster(request.client().lastCommand, errorText(out, start));
-                if (recorder != null) {
-                    recorder.onSkipped(request.client(), outermost ? null : request);
-                }
-            }
+        boolean replied = outcome != Outcomes.WAITING; // a blocked command is counted when it gets its reply
+        if (replied && recordStats(request.command(), out, start, spentNs, call.isErrorCounted())) {
+            onError(request, start, outermost);
+        }
+        capture.onCommand(request, replied ? start : -1, outermost, writes && call.hasChangedData());
+        if (replied) {
             request.client().completedCommands++;
             for (CallListener listener : callListeners.all()) {
                 listener.onCompleted(request.client(), request.command(), request.args(), spentNs);
             }
             if (interceptor != null) {
-                interceptor.afterCommand(request.caller(), request.command(), request.args(), start, !outermost);
+                interceptor.afterCommand(request.client(), request.command(), request.args());
             }
         } else if (state != null) {
             state.saveCommand(request.command(), request.args(), spentNs);
@@ -497,9 +493,6 @@ public final class Dispatcher {
         boolean unseen = !request.isRetry() || request.client().unread;
         if (unseen && (request.command().flags & CommandFlag.SKIP_MONITOR) == 0) {
             feedMonitors(request); // a retried command was already shown when it blocked
-        }
-        if (recorder != null && writes && call.hasChangedData()) {
-            recorder.onChange(request, outermost);
         }
         propagate(call, outermost);
         return outcome;
@@ -534,13 +527,12 @@ public final class Dispatcher {
         return failed;
     }
 
-    /** Returns true if the error reply at {@code start} has the code {@code ERR}, as all syntax errors do. */
-    private static boolean isGenericError(RespWriter out, int start) {
-        byte[] buffer = out.buffer();
-        return out.length() > start + 3
-                && buffer[start + 1] == 'E'
-                && buffer[start + 2] == 'R'
-                && buffer[start + 3] == 'R';
+    private void onError(Request request, int start, boolean outermost) {
+        capture.onError(request, start, outermost);
+        if (request.caller().kind() == Caller.Kind.MASTER && !request.caller().isNested()) {
+            propagationErrors.fromMaster(
+                    request.client().lastCommand, errorText(request.caller().out(), start));
+        }
     }
 
     /** Returns the text of the error reply at {@code start}, which is the last reply in {@code out}. */
@@ -597,12 +589,12 @@ public final class Dispatcher {
         client.session.endOfCommand(state.command);
         client.appendPushes();
         client.markPending();
-        if (recorder != null && state.args != null) {
-            recorder.onReply(client, state.command, state.args, start, end);
+        if (state.args != null) {
+            capture.onReply(client, state.command, state.args, start, end);
         }
         if (interceptor != null && state.command != null && state.args != null) {
-            interceptor.afterCommand(client.caller, state.command, state.args, start, false);
-            interceptor.afterReply(client, state.command, state.args, start, end);
+            interceptor.afterCommand(client, state.command, state.args);
+            interceptor.afterReply(client, start, end);
         }
     }
 

@@ -198,6 +198,11 @@ public final class NestedCalls implements Continuation {
         callListeners.notifyDenied(client, context, denial);
     }
 
+    /** Reports a call of an unknown command, or one with the wrong number of arguments. */
+    public void onUnsupported(Args args) {
+        dispatcher.capture().onUnsupported(args);
+    }
+
     /** Counts a rejected call. The command is null if it is unknown. */
     public void countRejection(@Nullable Command command, String error) {
         if (command != null) {

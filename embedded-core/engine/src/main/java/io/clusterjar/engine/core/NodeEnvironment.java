@@ -5,10 +5,7 @@ import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.Clock;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
-import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.NodeLog;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration, ports, log and statistics of one node. It refers to no other component, so every component can
@@ -25,8 +22,6 @@ public final class NodeEnvironment {
     private final ServerMode mode;
     private final NodeTime time;
     private final Stats stats = new Stats();
-    /** Null until a request fails. */
-    private @Nullable FailedRequests failedRequests;
 
     NodeEnvironment(Ports ports, ServerConfig config, Settings settings, ServerMode mode) {
         clock = ports.clock();
@@ -86,23 +81,6 @@ public final class NodeEnvironment {
 
     public Stats stats() {
         return stats;
-    }
-
-    /** Records a request that failed with {@code ERR}, possibly because this version lacks its command or an option. */
-    public void recordFailedRequest(Args args) {
-        if (failedRequests == null) {
-            failedRequests = new FailedRequests();
-        }
-        failedRequests.add(args);
-    }
-
-    /** See {@link FailedRequests#all}. */
-    public List<List<String>> failedRequests() {
-        return failedRequests == null ? List.of() : failedRequests.all();
-    }
-
-    public void clearFailedRequests() {
-        failedRequests = null;
     }
 
     public boolean clusterEnabled() {

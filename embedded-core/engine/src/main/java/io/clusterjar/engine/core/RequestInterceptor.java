@@ -2,47 +2,31 @@ package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.command.CommandTrait;
 import io.clusterjar.engine.intercept.InjectedCrashException;
-import io.clusterjar.engine.intercept.JournalBuffer;
-import io.clusterjar.engine.intercept.JournalRecord;
-import io.clusterjar.engine.intercept.JournalRecord.Source;
 import io.clusterjar.engine.intercept.RequestAction;
 import io.clusterjar.engine.intercept.RequestPhase;
 import io.clusterjar.engine.intercept.RequestRule;
 import io.clusterjar.engine.intercept.RequestRules;
-import io.clusterjar.engine.intercept.Secrecy;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.protocol.Args;
-import io.clusterjar.engine.protocol.RespWriter;
-import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies request faults and records the journal for client connections. Exists only while a test uses either.
- * Replication links and in-process calls are not intercepted.
+ * Applies request faults to client connections. Exists only while a test uses them. Replication links and in-process
+ * calls are not intercepted.
  *
  * <p>A request is intercepted twice: on arrival, before any check, and after each command has run. The commands of a
  * transaction or script are also intercepted when they run.
  */
 final class RequestInterceptor {
-    private static final int MAX_REPLY_BYTES = 1024;
-
     private final NodeEnvironment env;
     private final Dataset dataset;
-    private final NodeRole role;
     private final Dispatcher dispatcher;
     private final BlockedClients blockedClients;
-    private final Function<Connection, String> libraries;
-    /** Start of recording. Earlier requests have no arrival time. */
-    private final long startNs;
-    /** Arrival time of the last request. */
-    private long lastNs;
 
     private RequestRules rules;
-    /** The number of rule changes and journal entries. */
+    /** The number of rule changes. */
     private long changes;
     /** Actions that wait for their client's reply to be written. */
     private final List<PendingAction> pending = new ArrayList<>();
@@ -52,27 +36,19 @@ final class RequestInterceptor {
     /** Actions to run after replies are sent. */
     private final List<RequestAction> afterReplies = new ArrayList<>();
 
-    /** The client whose running transaction has produced a secret, which the reply to {@code EXEC} repeats. */
-    private @Nullable Connection secretTransaction;
-
     private record PendingAction(Connection client, RequestAction action) {}
 
     RequestInterceptor(
             NodeEnvironment env,
             Dataset dataset,
-            NodeRole role,
             Dispatcher dispatcher,
             BlockedClients blockedClients,
-            RequestRules rules,
-            Function<Connection, String> libraries) {
+            RequestRules rules) {
         this.env = env;
         this.dataset = dataset;
-        this.role = role;
         this.dispatcher = dispatcher;
         this.blockedClients = blockedClients;
         this.rules = rules;
-        this.libraries = libraries;
-        startNs = rules.nowNs().getAsLong();
     }
 
     /** Replaces the rules. Delays caused by removed rules are cancelled. */
@@ -98,13 +74,13 @@ final class RequestInterceptor {
         return durationMs;
     }
 
-    /** Returns true if there are no rules, journals or pending actions. */
+    /** Returns true if there are no rules or pending actions. */
     boolean isIdle() {
         pending.removeIf(item -> item.client().closed);
-        return rules.isEmpty() && pending.isEmpty() && beforeReplies.isEmpty() && afterReplies.isEmpty();
+        return rules.rules().isEmpty() && pending.isEmpty() && beforeReplies.isEmpty() && afterReplies.isEmpty();
     }
 
-    /** Returns a hash that changes when the rules change, a rule matches or a request is recorded. */
+    /** Returns a hash that changes when the rules change or a rule matches. */
     long stateVersion() {
         long matched = 0;
         for (RequestRule rule : rules.rules()) {
@@ -113,7 +89,8 @@ final class RequestInterceptor {
         return (changes << Integer.SIZE) + matched + 1;
     }
 
-    private static boolean isIntercepted(Connection client) {
+    /** Returns true for the connections that request faults and the journal concern. */
+    static boolean isIntercepted(Connection client) {
         return client.kind() == Caller.Kind.CLIENT
                 && client.stream() != null
                 && client.stream().plane() == StreamPlane.CLIENT;
@@ -129,12 +106,7 @@ final class RequestInterceptor {
         if (client.delayed) {
             return client.pendingAction != null && apply(client.pendingAction, client, command, args);
         }
-        if (retry) {
-            return false;
-        }
-        lastNs = Math.max(lastNs + 1, rules.nowNs().getAsLong()); // strictly increasing, even on a frozen clock
-        client.arrivalNs = lastNs;
-        if (rules.rules().isEmpty()) {
+        if (retry || rules.rules().isEmpty()) {
             return false;
         }
         boolean queued = client.session.inTransaction() && command != null && Dispatcher.isQueued(command.trait);
@@ -169,7 +141,7 @@ final class RequestInterceptor {
         if (action instanceof RequestAction.Drop) {
             client.closeAfterReply();
         } else if (action instanceof RequestAction.Crash crash) {
-            record(client, Source.CLIENT, command, args, client.out, client.out.length(), client.out.length());
+            dispatcher.capture().onCrash(client, command, args);
             throw new InjectedCrashException(crash.phase());
         } else if (action instanceof RequestAction.StubReply stub) {
             if (command != null && command.trait == CommandTrait.EXEC) {
@@ -218,41 +190,15 @@ final class RequestInterceptor {
         } else {
             caller.out().error(errorOf(chosen, client, command, args));
         }
-        record(
-                client,
-                sourceOf(caller),
-                command,
-                args,
-                caller.out(),
-                start,
-                caller.out().length());
+        dispatcher.capture().onStubbed(caller, command, args, start);
         return true;
     }
 
     // ---- after execution
 
-    /**
-     * Called after a command has run.
-     *
-     * @param start the offset of its reply
-     * @param nested true inside a transaction or script
-     */
-    void afterCommand(Caller caller, Command command, Args args, int start, boolean nested) {
-        Connection client = caller.client();
-        if (!isIntercepted(client)) {
-            return;
-        }
-        if (nested) {
-            record(
-                    client,
-                    sourceOf(caller),
-                    command,
-                    args,
-                    caller.out(),
-                    start,
-                    caller.out().length());
-        }
-        if (rules.rules().isEmpty()) {
+    /** Called after a command has run. */
+    void afterCommand(Connection client, Command command, Args args) {
+        if (rules.rules().isEmpty() || !isIntercepted(client)) {
             return;
         }
         LiveRequestView request = new LiveRequestView(rules.node(), client, command, args);
@@ -268,12 +214,8 @@ final class RequestInterceptor {
      *
      * @param end the end of the reply, which push messages may follow
      */
-    void afterReply(Connection client, @Nullable Command command, Args args, int start, int end) {
-        if (!isIntercepted(client)) {
-            return;
-        }
-        record(client, Source.CLIENT, command, args, client.out, start, end);
-        if (pending.isEmpty()) {
+    void afterReply(Connection client, int start, int end) {
+        if (pending.isEmpty() || !isIntercepted(client)) {
             return;
         }
         List<PendingAction> batch = List.copyOf(pending);
@@ -336,74 +278,5 @@ final class RequestInterceptor {
                 }
             }
         }
-    }
-
-    // ---- journal
-
-    private static Source sourceOf(Caller caller) {
-        return caller.isNested() ? Source.SCRIPT : Source.TRANSACTION;
-    }
-
-    /** Records a request whose reply is in {@code out} from {@code start} to {@code end}. */
-    private void record(
-            Connection client,
-            Source source,
-            @Nullable Command command,
-            Args args,
-            RespWriter out,
-            int start,
-            int end) {
-        if (rules.journals().isEmpty()) {
-            return;
-        }
-        byte[] reply = Arrays.copyOfRange(out.buffer(), start, Math.min(end, start + MAX_REPLY_BYTES));
-        Secrecy secrecy = JournalSecrets.of(command, reply);
-        if (source == Source.TRANSACTION && secrecy != Secrecy.NONE) {
-            secretTransaction = client;
-        } else if (source == Source.CLIENT && secretTransaction == client) {
-            secretTransaction = null;
-            secrecy = secrecy == Secrecy.NONE ? Secrecy.REPLY : secrecy;
-        }
-        JournalRecord entry = toRecord(client, source, command, args, reply, secrecy);
-        changes++;
-        for (JournalBuffer journal : rules.journals()) {
-            journal.add(entry);
-        }
-    }
-
-    /** Returns the blocked requests in the order in which they blocked. */
-    List<JournalRecord> blockedRequests() {
-        List<JournalRecord> found = new ArrayList<>();
-        for (BlockingState state : blockedClients.all()) {
-            if (isIntercepted(state.client) && state.args != null) {
-                Secrecy secrecy = JournalSecrets.of(state.command, Bytes.EMPTY);
-                found.add(toRecord(state.client, Source.CLIENT, state.command, state.args, Bytes.EMPTY, secrecy));
-            }
-        }
-        return found;
-    }
-
-    private JournalRecord toRecord(
-            Connection client, Source source, @Nullable Command command, Args args, byte[] reply, Secrecy secrecy) {
-        LiveRequestView request = new LiveRequestView(rules.node(), client, command, args);
-        long arrivalNs = Math.max(startNs, client.arrivalNs);
-        return new JournalRecord(
-                arrivalNs,
-                Math.max(0, rules.nowNs().getAsLong() - arrivalNs),
-                rules.node(),
-                role.isReplica(),
-                source,
-                client.id(),
-                request.clientName(),
-                libraries.apply(client),
-                request.endpoint(),
-                request.command(),
-                request.isReadOnly(),
-                request.isWrite(),
-                request.args(),
-                request.keys(),
-                request.slot(),
-                reply,
-                secrecy);
     }
 }

@@ -245,7 +245,8 @@ public final class RequestRecorder {
             RespWriter out = request.caller().out();
             Command command = request.command();
             byte[] error = errorAt(out, start, out.length());
-            node.addError(progress, command.name(), hasSecrets(command) ? codeOf(error) : error, nowNs());
+            node.addError(
+                    progress, command.name(), RequestCapture.hasSecrets(command) ? codeOf(error) : error, nowNs());
             if (isWrite(command)) {
                 node.addRefusedWrite(progress);
             }
@@ -253,7 +254,7 @@ public final class RequestRecorder {
     }
 
     private void add(ReplyProgress progress, int flags, Command command, Args args, long replyEndBytes) {
-        if (command.recordedIndex == 0 && !hasSecrets(command)) {
+        if (command.recordedIndex == 0 && !RequestCapture.hasSecrets(command)) {
             command.recordedIndex = node.recording().commandIndex(command.spec());
         }
         if (command.recordedIndex != 0) {
@@ -279,7 +280,7 @@ public final class RequestRecorder {
             ReplyProgress progress, int flags, @Nullable Command command, Args args, byte[] reply, long replyEndBytes) {
         BitSet secrets = null;
         byte[] error = reply;
-        if (command == null || hasSecrets(command)) {
+        if (command == null || RequestCapture.hasSecrets(command)) {
             secrets = new BitSet();
             Redaction.from(command == null || command.parent() == null ? 1 : 2).mark(args, secrets);
             error = startsWith(reply, "ERR unknown command")
@@ -297,11 +298,6 @@ public final class RequestRecorder {
                 node.addRefusedWrite(progress);
             }
         }
-    }
-
-    @SuppressWarnings("ReferenceEquality") // Redaction.NONE is a singleton
-    private static boolean hasSecrets(Command command) {
-        return command.definition().redaction() != Redaction.NONE;
     }
 
     /** Returns true for the errors that client libraries expect: redirects, script cache misses and feature probes. */

@@ -7,9 +7,11 @@ import java.util.function.LongSupplier;
  * The request rules and journals that are active on one node.
  *
  * @param rules the rules in registration order
+ * @param failed receives the requests that fail with {@code ERR}
  * @param nowNs the deployment's base time
  */
-public record RequestRules(String node, List<RequestRule> rules, List<JournalBuffer> journals, LongSupplier nowNs) {
+public record RequestRules(
+        String node, List<RequestRule> rules, List<JournalBuffer> journals, FailedRequests failed, LongSupplier nowNs) {
     public RequestRules {
         rules = List.copyOf(rules);
         journals = List.copyOf(journals);

@@ -94,15 +94,6 @@ public final class NodeInspector {
         return env.stats().unexpectedErrorReplies;
     }
 
-    /** See {@link io.clusterjar.engine.core.FailedRequests#all}. */
-    public List<List<String>> failedRequests() {
-        return env.failedRequests();
-    }
-
-    public void clearFailedRequests() {
-        env.clearFailedRequests();
-    }
-
     public long expiredKeys() {
         return env.stats().expiredKeys;
     }

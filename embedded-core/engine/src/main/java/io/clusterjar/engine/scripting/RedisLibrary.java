@@ -166,7 +166,7 @@ final class RedisLibrary {
             if (error != null || command == null) {
                 nestedCalls.countRejection(command, String.valueOf(error));
                 if (command == null || !command.spec().acceptsArgCount(args.count())) {
-                    env.recordFailedRequest(args);
+                    nestedCalls.onUnsupported(args);
                 }
                 if (session != null) {
                     session.onRejected(String.valueOf(error));

@@ -3,6 +3,7 @@ package io.clusterjar.engine.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.core.EngineFixture.Client;
+import io.clusterjar.engine.intercept.FailedRequests;
 import io.clusterjar.engine.intercept.JournalBuffer;
 import io.clusterjar.engine.intercept.RequestAction;
 import io.clusterjar.engine.intercept.RequestFilter;
@@ -22,7 +23,8 @@ class RequestInterceptorTest {
     private void setRules(List<RequestRule> rules, JournalBuffer... logs) {
         fixture.engine()
                 .dispatcher()
-                .setRequestRules(new RequestRules("node-1", rules, List.of(logs), () -> 0), each -> "");
+                .setRequestRules(
+                        new RequestRules("node-1", rules, List.of(logs), new FailedRequests(), () -> 0), each -> "");
     }
 
     private static RequestRule rule(RequestAction action) {
@@ -30,7 +32,8 @@ class RequestInterceptorTest {
     }
 
     private boolean isIntercepting() {
-        return fixture.engine().dispatcher().interceptor() != null;
+        return fixture.engine().dispatcher().interceptor() != null
+                || fixture.engine().dispatcher().capture().journal() != null;
     }
 
     @Test

@@ -1,32 +1,34 @@
-package io.clusterjar.engine.core;
+package io.clusterjar.engine.intercept;
 
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The latest distinct requests that failed with {@code ERR}, from which a test report derives the commands and options
- * that the node's version lacks. Used on the node's thread.
+ * that a version lacks. It spans the restarts of one node. Changed on the node's thread, and read at safepoints.
  */
 public final class FailedRequests {
+    /** The limit for each version. */
     public static final int MAX_REQUESTS = 64;
+
     private static final int MAX_ARGS = 64;
     private static final int MAX_WORD_BYTES = 64;
 
-    private final Set<List<String>> requests = new LinkedHashSet<>();
+    private final Map<ServerProfile, Set<List<String>>> byProfile = new TreeMap<>();
 
     /** Adds a request. An argument that cannot be a command, option or parameter name is stored as an empty string. */
-    void add(Args args) {
+    public void add(ServerProfile profile, Args args) {
         List<String> words = new ArrayList<>();
         for (int i = 0; i < Math.min(args.count(), MAX_ARGS); i++) {
             words.add(isWord(args, i) ? args.text(i) : "");
         }
-        add(words);
-    }
-
-    public void add(List<String> words) {
+        Set<List<String>> requests = byProfile.computeIfAbsent(profile, unused -> new LinkedHashSet<>());
         requests.remove(words);
         requests.add(words);
         if (requests.size() > MAX_REQUESTS) {
@@ -51,8 +53,14 @@ public final class FailedRequests {
         return true;
     }
 
-    /** Returns the requests, oldest first. */
-    public List<List<String>> all() {
-        return List.copyOf(requests);
+    /** Returns the requests by the version that rejected them, oldest first. */
+    public Map<ServerProfile, List<List<String>>> all() {
+        Map<ServerProfile, List<List<String>>> all = new TreeMap<>();
+        byProfile.forEach((profile, requests) -> all.put(profile, List.copyOf(requests)));
+        return all;
+    }
+
+    public void clear() {
+        byProfile.clear();
     }
 }
