@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /**
  * The master that acknowledged a write, and its replication position at that time. {@link LossChecker} needs it to
- * decide whether a loss is permitted.
+ * decide whether a loss is permitted. {@link Invariants#lostWritesAreExcused} uses only {@code confirmedBy}.
  *
  * @param node the name of the master
  * @param offsetBytes the master's replication offset after the write; a replica at this offset has the write

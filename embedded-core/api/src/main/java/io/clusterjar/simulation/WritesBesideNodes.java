@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A workload that writes on both sides of any partition. It places one client beside each node, and sends each write to
- * a node that considers itself the owner of the key. Acknowledgements are recorded with receipts, so that
+ * a node that considers itself the owner of the key. Acknowledgements are recorded in the history, so that
  * {@link io.clusterjar.check.Invariants#lostWritesAreExcused} can classify lost writes.
  *
  * <pre>{@code

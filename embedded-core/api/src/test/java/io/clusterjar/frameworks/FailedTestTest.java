@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class FailedTestTest {
     @Test
     void shouldKeepTheFailureWhenTheAnalysisOfRequestsThrows() throws ReflectiveOperationException {
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().recordRequests(true).startStepped(1)) {
             LongSupplier broken = () -> {
                 throw new ArithmeticException("broken analysis");
             };

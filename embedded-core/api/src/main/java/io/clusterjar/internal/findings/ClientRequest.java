@@ -39,11 +39,7 @@ public record ClientRequest(
                 command,
                 key == null || key.index() == 0 ? "" : FindingText.of(all.get(key.index())),
                 all.subList(first, all.size()).stream().map(FindingText::of).toList(),
-                switch (request.nesting()) {
-                    case NONE -> RequestSource.CLIENT;
-                    case TRANSACTION -> RequestSource.TRANSACTION;
-                    case SCRIPT -> RequestSource.SCRIPT;
-                },
+                RequestSource.valueOf(request.source().name()),
                 request.position() != null,
                 request.delivery() == RecordedRequest.Delivery.DELIVERED,
                 FindingText.of(request.error(), request.error().length));

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /** Formats recorded bytes and times. The result is always one line without control characters. */
-final class FindingText {
+public final class FindingText {
     private static final int MAX_ARG_BYTES = 64;
     private static final long NANOS_PER_TENTH = 100_000_000;
     private static final HexFormat HEX = HexFormat.of();
@@ -65,8 +65,8 @@ final class FindingText {
     }
 
     /** Formats a time such as {@code 5.3s}. */
-    static String time(long ns) {
-        long tenths = ns / NANOS_PER_TENTH;
+    public static String time(long ns) {
+        long tenths = Math.max(0, ns) / NANOS_PER_TENTH;
         return tenths / 10 + "." + tenths % 10 + "s";
     }
 }

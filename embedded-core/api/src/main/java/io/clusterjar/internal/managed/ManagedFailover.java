@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ManagedFailover {
     /** The event of a replica just before its promotion is attempted. */
-    public static final String PROMOTING = "managed-failover-started";
+    private static final String PROMOTING = "managed-failover-started";
 
     /** The event of the old master after the promotion has succeeded. */
-    public static final String REPLACED = "master-replaced";
+    private static final String REPLACED = "master-replaced";
 
     /** The event of a master that has become a replica. */
-    public static final String DEMOTED = "master-demoted";
+    private static final String DEMOTED = "master-demoted";
 
     /** The cluster time for which a planned failover pauses writes before it is aborted. */
     private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(10);

@@ -3,6 +3,7 @@ package io.clusterjar.internal.report;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.DeploymentReport;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.findings.FindingText;
 import io.clusterjar.internal.report.Section.Item;
 import io.clusterjar.internal.timeline.FaultHistory;
 import java.util.ArrayList;
@@ -82,8 +83,8 @@ public final class DeploymentSummary {
             boolean isActive = entry.endNs() < 0 && entry.fault().isActive();
             String end = isActive
                     ? ", active"
-                    : entry.endNs() < 0 ? ", ended" : ", healed at " + ReportText.seconds(entry.endNs());
-            String line = "at " + ReportText.seconds(entry.startNs())
+                    : entry.endNs() < 0 ? ", ended" : ", healed at " + FindingText.time(entry.endNs());
+            String line = "at " + FindingText.time(entry.startNs())
                     + (entry.fault() instanceof FaultHistory.Failover ? "" : end) + ": "
                     + entry.fault().description();
             items.add(new Item(line, items.size() + (isActive ? entries.size() : 0)));

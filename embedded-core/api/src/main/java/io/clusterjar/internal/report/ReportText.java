@@ -5,7 +5,6 @@ import java.util.HexFormat;
 /** Formats the parts of a report line. */
 public final class ReportText {
     private static final int MAX_LINE_CHARS = 320;
-    private static final long NANOS_PER_TENTH = 100_000_000;
 
     private ReportText() {}
 
@@ -41,12 +40,6 @@ public final class ReportText {
             return text;
         }
         return text.substring(0, Character.isLowSurrogate(text.charAt(maxChars)) ? maxChars - 1 : maxChars) + "...";
-    }
-
-    /** Formats a time of the timeline, such as {@code 5.3s}. */
-    static String seconds(long timeNs) {
-        long tenths = Math.max(0, timeNs) / NANOS_PER_TENTH;
-        return tenths / 10 + "." + tenths % 10 + "s";
     }
 
     /** Returns the count with its regular noun, such as {@code 2 faults}. */

@@ -6,10 +6,10 @@ import static io.clusterjar.engine.recording.RecordLog.LONG;
 
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.command.KeyFinder;
+import io.clusterjar.engine.intercept.JournalRecord.Source;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.recording.RecordedRequest.Arg;
 import io.clusterjar.engine.recording.RecordedRequest.Delivery;
-import io.clusterjar.engine.recording.RecordedRequest.Nesting;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ public final class RecordReader {
             return;
         }
         RecordedRequest request = readRequest(node, bytes, at, (flags & RecordLog.WRITE) != 0 ? position : null);
-        if (request.nesting() != Nesting.NONE) {
+        if (request.source() != Source.CLIENT) {
             nested.computeIfAbsent(request.connection() + node, unused -> new ArrayList<>())
                     .add(request);
             return;
@@ -179,8 +179,8 @@ public final class RecordReader {
                 connection,
                 recording.client((char) CHAR.get(bytes, at + 6)),
                 (flags & RecordLog.IN_SCRIPT) != 0
-                        ? Nesting.SCRIPT
-                        : (flags & RecordLog.IN_TRANSACTION) != 0 ? Nesting.TRANSACTION : Nesting.NONE,
+                        ? Source.SCRIPT
+                        : (flags & RecordLog.IN_TRANSACTION) != 0 ? Source.TRANSACTION : Source.CLIENT,
                 spec == null ? "" : spec.name(),
                 args,
                 verbatim ? args.size() : (int) INT.get(bytes, at + 40),

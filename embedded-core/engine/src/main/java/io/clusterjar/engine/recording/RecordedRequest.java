@@ -1,5 +1,6 @@
 package io.clusterjar.engine.recording;
 
+import io.clusterjar.engine.intercept.JournalRecord.Source;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ public record RecordedRequest(
         String node,
         int connection,
         String client,
-        Nesting nesting,
+        Source source,
         String command,
         List<Arg> args,
         int argCount,
@@ -42,13 +43,6 @@ public record RecordedRequest(
         byte[] error) {
     /** The closing time of a connection that is open, or that has delivered the reply. */
     public static final long OPEN = Long.MAX_VALUE;
-
-    /** The place of a command within its request. */
-    public enum Nesting {
-        NONE,
-        TRANSACTION,
-        SCRIPT
-    }
 
     /** The fate of a reply. */
     public enum Delivery {
@@ -95,7 +89,7 @@ public record RecordedRequest(
                 node,
                 connection,
                 client,
-                nesting,
+                source,
                 command,
                 args,
                 argCount,
