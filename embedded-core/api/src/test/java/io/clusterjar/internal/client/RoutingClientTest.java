@@ -166,6 +166,16 @@ class RoutingClientTest {
     }
 
     @Test
+    void shouldLimitTheSeedsWhenRepliesNameManyAddresses() {
+        try (Client client = new Client(new Address("127.0.0.1", 1), null)) {
+            for (int port = 1; port <= SocketTransport.MAX_SEEDS + 1; port++) {
+                assertThat(client.transport.nodeAt("", port, client.seed)).isEqualTo(client.seed.withPort(port));
+            }
+            assertThat(client.transport.seeds()).hasSize(SocketTransport.MAX_SEEDS);
+        }
+    }
+
+    @Test
     @Tag("slow")
     void shouldFollowRedirectsBetweenRealServers() throws IOException {
         String busPort = freePort();
