@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ClientCredentials;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;

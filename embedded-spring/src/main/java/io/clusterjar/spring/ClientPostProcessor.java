@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.SeedAddress;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.clusterjar.spring;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ClientCredentials;
+import io.clusterjar.frameworks.SeedAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,8 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
+import io.clusterjar.frameworks.ClientCredentials;
+import io.clusterjar.frameworks.SeedAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.frameworks.ClientCredentials;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.env.MockEnvironment;

@@ -1,4 +1,4 @@
-package io.clusterjar.spring;
+package io.clusterjar.frameworks;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
@@ -12,26 +12,26 @@ import org.jspecify.annotations.Nullable;
  * @param user null for the default user
  * @param password empty for none
  */
-record ClientCredentials(@Nullable String user, String password) {
+public record ClientCredentials(@Nullable String user, String password) {
     private static final String DEFAULT_USER = "default";
 
     /** Returns the credentials for settings in which null and an empty string both mean none. */
-    static ClientCredentials of(@Nullable String user, @Nullable String password) {
+    public static ClientCredentials of(@Nullable String user, @Nullable String password) {
         return new ClientCredentials(user == null || user.isEmpty() ? null : user, password == null ? "" : password);
     }
 
     /** Returns the credentials for the sentinels. */
-    static ClientCredentials ofSentinels(EmbeddedSentinel redis) {
+    public static ClientCredentials ofSentinels(EmbeddedSentinel redis) {
         return of(redis.sentinelUsername(), redis.sentinelPassword());
     }
 
     /** Returns these credentials if the deployment defines their user, or else the deployment's own. */
-    ClientCredentials validIn(RedisDeployment deployment) {
+    public ClientCredentials validIn(RedisDeployment deployment) {
         return isDefinedIn(deployment) ? this : of(deployment.username(), deployment.password());
     }
 
     /** Returns true if these credentials name an ACL user of the deployment, other than the default user. */
-    boolean isDefinedIn(RedisDeployment deployment) {
+    public boolean isDefinedIn(RedisDeployment deployment) {
         String name = user;
         if (name == null || name.equals(DEFAULT_USER)) {
             return false;
@@ -44,8 +44,7 @@ record ClientCredentials(@Nullable String user, String password) {
         return node == null || Handles.server(node).administer("ACL", "GETUSER", name) != null;
     }
 
-    @Nullable
-    String passwordOrNull() {
+    public @Nullable String passwordOrNull() {
         return password.isEmpty() ? null : password;
     }
 }

@@ -1,4 +1,4 @@
-package io.clusterjar.spring;
+package io.clusterjar.frameworks;
 
 import io.clusterjar.ClientView;
 import io.clusterjar.RedisDeployment;
@@ -11,9 +11,9 @@ import java.util.Collections;
 import java.util.List;
 
 /** An address that the application connects to. */
-record SeedAddress(String host, int port) {
+public record SeedAddress(String host, int port) {
     /** Returns the primary or configuration endpoint if there is one, and otherwise all nodes, masters first. */
-    static List<SeedAddress> of(RedisDeployment deployment) {
+    public static List<SeedAddress> of(RedisDeployment deployment) {
         if (deployment.stableEndpoints().isEmpty()) {
             return of(deployment.nodes());
         }
@@ -21,14 +21,14 @@ record SeedAddress(String host, int port) {
         return List.of(new SeedAddress(endpoint.host(), endpoint.port()));
     }
 
-    static List<SeedAddress> of(List<? extends ServerNode> servers) {
+    public static List<SeedAddress> of(List<? extends ServerNode> servers) {
         return servers.stream()
                 .map(server -> new SeedAddress(server.host(), server.port()))
                 .toList();
     }
 
     /** Returns true if this is the address of a server, a stable endpoint or a client view of the deployment. */
-    boolean belongsTo(RedisDeployment deployment) {
+    public boolean belongsTo(RedisDeployment deployment) {
         List<SeedAddress> known = new ArrayList<>(of(deployment.servers()));
         deployment.stableEndpoints().forEach(it -> known.add(new SeedAddress(it.host(), it.port())));
         for (ClientView view : deployment.clientViews()) {
@@ -49,7 +49,7 @@ record SeedAddress(String host, int port) {
         }
     }
 
-    String address() {
+    public String address() {
         return host + ":" + port;
     }
 }
