@@ -28,8 +28,6 @@ module io.clusterjar.core {
     exports io.clusterjar.internal.fault.spec to
             io.clusterjar.cli,
             io.clusterjar.control;
-    exports io.clusterjar.internal.settings to
-            io.clusterjar.junit5;
     exports io.clusterjar.internal.report to
             io.clusterjar.junit5;
     exports io.clusterjar.frameworks to

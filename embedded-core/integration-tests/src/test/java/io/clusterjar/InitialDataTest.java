@@ -105,7 +105,7 @@ class InitialDataTest {
             cluster.await().converged();
             cluster.masters().forEach(master -> master.execute("FLUSHALL"));
 
-            DataCleanup.restoreInitialData(cluster);
+            DataCleanup.healAndFlush(cluster);
 
             assertLoaded(cluster);
             assertThat(old.isMaster()).isFalse();

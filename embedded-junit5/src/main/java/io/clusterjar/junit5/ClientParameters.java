@@ -1,11 +1,14 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.ClientView;
-import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.StableEndpoint;
 import io.clusterjar.access.Handles;
+import io.clusterjar.frameworks.ConnectionInfo;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.MasterSuccessor;
+import io.clusterjar.frameworks.SeedAddress;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -90,8 +93,10 @@ final class ClientParameters {
         if (clientType == null) {
             throw request.error("is not a supported client type");
         }
-        String master = master(request, clientType.kind());
-        List<String> addresses = master.isEmpty() ? addresses(request, clientType.kind()) : sentinels(request);
+        ClientView view = request.view().orElse(null);
+        ConnectionInfo info = ConnectionInfo.of(request.deployment(), view);
+        String master = master(request, clientType.kind(), info);
+        List<SeedAddress> addresses = master.isEmpty() ? addresses(request, clientType.kind(), info) : info.sentinels();
         checkCodec(request);
         ClientRequest clientRequest = new ClientRequest(
                 request.type(),
@@ -99,32 +104,19 @@ final class ClientParameters {
                         && clientType.kind() != ClientKind.STANDALONE
                         && clientType.kind() != ClientKind.MASTER,
                 addresses,
-                new ClientRequest.Login(
-                        request.deployment().username(), request.deployment().password()),
+                info.credentials(),
                 master,
-                request.deployment() instanceof EmbeddedSentinel redis
-                        ? new ClientRequest.Login(redis.sentinelUsername(), redis.sentinelPassword())
-                        : new ClientRequest.Login("", ""),
+                info.sentinelCredentials(),
                 request.deployment().usesTls() ? request.deployment().tls() : null,
-                successor(request, master),
-                unreachablePorts(request));
+                master.isEmpty() ? null : new MasterSuccessor(request.deployment(), master, view),
+                unreachablePorts(request.deployment(), view));
         String name = request.type().getName() + " of " + master + " at " + addresses;
         return request.scope()
                 .getOrCompute(name, ClientResource.class, () -> create(request, clientType, clientRequest))
                 .value();
     }
 
-    private static @Nullable MasterSuccessor successor(ParameterRequest request, String master) {
-        if (master.isEmpty()) {
-            return null;
-        }
-        return new MasterSuccessor(
-                (EmbeddedSentinel) request.deployment(), master, request.view().orElse(null));
-    }
-
-    private static Supplier<Set<Integer>> unreachablePorts(ParameterRequest request) {
-        RedisDeployment deployment = request.deployment();
-        ClientView view = request.view().orElse(null);
+    private static Supplier<Set<Integer>> unreachablePorts(RedisDeployment deployment, @Nullable ClientView view) {
         return () -> deployment.nodes().stream()
                 .filter(node -> !Handles.server(node).isReachableFrom(view == null ? null : view.name()))
                 .map(node -> view == null ? node.port() : view.portOf(node))
@@ -132,11 +124,11 @@ final class ClientParameters {
     }
 
     /** Returns the Sentinel master name for the client, or an empty string if it does not use Sentinel. */
-    private static String master(ParameterRequest request, ClientKind kind) {
-        if (!(request.deployment() instanceof EmbeddedSentinel redis)) {
-            if (kind == ClientKind.SENTINEL) {
-                throw request.error("requires sentinels, but " + request.source() + " starts none; use @RedisSentinel");
-            }
+    private static String master(ParameterRequest request, ClientKind kind, ConnectionInfo info) {
+        if (kind == ClientKind.SENTINEL) {
+            request.sentinelDeployment();
+        }
+        if (info.mode() != DeploymentMode.SENTINEL) {
             return "";
         }
         if (kind == ClientKind.CLUSTER) {
@@ -146,44 +138,29 @@ final class ClientParameters {
         if (singleNode && kind == ClientKind.SENTINEL) {
             throw request.error("is a Sentinel client; remove @Node or @Replica");
         }
-        return singleNode ? "" : request.masterName().orElse(redis.masterNames().get(0));
+        return singleNode ? "" : request.masterName().orElse(info.masterName());
     }
 
-    private static List<String> sentinels(ParameterRequest request) {
-        EmbeddedSentinel redis = (EmbeddedSentinel) request.deployment();
-        return request.view()
-                .map(view -> redis.sentinels().stream().map(view::addressOf).toList())
-                .orElseGet(redis::sentinelAddresses);
-    }
-
-    private static List<String> addresses(ParameterRequest request, ClientKind kind) {
+    private static List<SeedAddress> addresses(ParameterRequest request, ClientKind kind, ConnectionInfo info) {
         if (kind == ClientKind.CLUSTER) {
             request.cluster(request.type().getSimpleName(), "use a standalone client");
         }
         Optional<StableEndpoint> named = request.namedEndpoint();
         if (named.isPresent()) {
-            return List.of(named.get().address());
+            return List.of(SeedAddress.parse(named.get().address()));
         }
         boolean singleNode = kind == ClientKind.STANDALONE || kind == ClientKind.MASTER;
-        if (request.isCluster() && singleNode) {
-            // A single-node client of a cluster needs a node qualifier.
-            return List.of(request.node()
-                    .orElseThrow(() -> request.error("is a single-node client, but " + request.source()
-                            + " starts a cluster; select a node with @Master(\"key\"), @Replica(\"key\") or"
-                            + " @Node(\"node-1\"), or use a cluster client"))
-                    .address());
+        Optional<ClusterNode> node = request.node();
+        if (request.isCluster() && singleNode && node.isEmpty()) {
+            throw request.error("is a single-node client, but " + request.source()
+                    + " starts a cluster; select a node with @Master(\"key\"), @Replica(\"key\") or"
+                    + " @Node(\"node-1\"), or use a cluster client");
         }
-        if (request.isCluster() && request.node().isPresent()) {
+        if (request.isCluster() && !singleNode && node.isPresent()) {
             throw request.error("is a cluster client; remove @Master, @Replica or @Node");
         }
-        if (!request.deployment().stableEndpoints().isEmpty() && request.node().isEmpty()) {
-            StableEndpoint endpoint = request.deployment().stableEndpoints().get(0);
-            return List.of(request.view().map(endpoint::addressIn).orElseGet(endpoint::address));
-        }
-        return request.view()
-                .map(view -> view.addresses())
-                .or(() -> request.node().map(node -> List.of(node.address())))
-                .orElseGet(request.deployment()::addresses);
+        return node.map(selected -> List.of(SeedAddress.parse(selected.address())))
+                .orElseGet(info::seeds);
     }
 
     /** Rejects Lettuce connections with a codec other than {@code String}. */

@@ -1,7 +1,9 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
+import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
+import io.clusterjar.frameworks.SeedAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the parameter type
  * @param cluster whether it is a cluster client
- * @param addresses the seed addresses as {@code host:port}; a standalone client uses the first
+ * @param addresses the seed addresses; a standalone client uses the first
  * @param login the credentials for the Redis nodes
  * @param master the Sentinel master name, or empty; if set, the addresses are sentinels
  * @param sentinelLogin the credentials for the sentinels
@@ -23,21 +25,13 @@ import org.jspecify.annotations.Nullable;
 record ClientRequest(
         Class<?> type,
         boolean cluster,
-        List<String> addresses,
-        Login login,
+        List<SeedAddress> addresses,
+        ClientCredentials login,
         String master,
-        Login sentinelLogin,
+        ClientCredentials sentinelLogin,
         @Nullable Tls tls,
         @Nullable MasterSuccessor successor,
         Supplier<Set<Integer>> unreachablePorts) {
-    /**
-     * Credentials.
-     *
-     * @param username empty for the default user
-     * @param password empty for none
-     */
-    record Login(String username, String password) {}
-
     boolean usesSentinel() {
         return !master.isEmpty();
     }
@@ -45,21 +39,5 @@ record ClientRequest(
     /** Returns false for the user's own certificates, which often name production hosts. Their chain is verified. */
     boolean verifiesHostName() {
         return tls == null || tls.isGenerated();
-    }
-
-    String firstHost() {
-        return hostOf(addresses.get(0));
-    }
-
-    int firstPort() {
-        return portOf(addresses.get(0));
-    }
-
-    static String hostOf(String address) {
-        return address.substring(0, address.lastIndexOf(':'));
-    }
-
-    static int portOf(String address) {
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 }

@@ -1,10 +1,10 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Journal;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.DeclaredChaos;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
@@ -146,7 +146,7 @@ abstract sealed class DeploymentExtension
     private boolean hasCluster(ExtensionContext context) {
         return declared(context)
                 .flatMap(declared -> DeploymentStore.of(context, declared))
-                .filter(holder -> holder.deployment() instanceof EmbeddedCluster)
+                .filter(holder -> DeploymentMode.of(holder.deployment()) == DeploymentMode.CLUSTER)
                 .isPresent();
     }
 

@@ -11,6 +11,7 @@ import io.clusterjar.Journal;
 import io.clusterjar.Network;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.frameworks.DeploymentMode;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -48,20 +49,15 @@ final class DeploymentParameters {
         if (type == EmbeddedCluster.class) {
             return request.cluster("EmbeddedCluster", "use EmbeddedRedis");
         }
-        if (type == EmbeddedRedis.class) {
-            if (!(deployment instanceof EmbeddedRedis)) {
-                throw request.error("EmbeddedRedis is a standalone deployment, but " + request.source() + " starts "
-                        + (request.isCluster()
-                                ? "a cluster; use EmbeddedCluster"
-                                : "a Sentinel deployment; use EmbeddedSentinel"));
-            }
-            return deployment;
+        if (type == EmbeddedRedis.class && request.mode() != DeploymentMode.STANDALONE) {
+            throw request.error("EmbeddedRedis is a standalone deployment, but " + request.source() + " starts "
+                    + request.mode().phrase() + "; use " + deployment.getClass().getSimpleName());
         }
-        if (type == EmbeddedSentinel.class || type == SentinelNode.class) {
-            if (!(deployment instanceof EmbeddedSentinel redis)) {
-                throw request.error("requires sentinels, but " + request.source() + " starts none; use @RedisSentinel");
-            }
-            return type == EmbeddedSentinel.class ? redis : request.sentinel(redis);
+        if (type == EmbeddedSentinel.class) {
+            return request.sentinelDeployment();
+        }
+        if (type == SentinelNode.class) {
+            return request.sentinel(request.sentinelDeployment());
         }
         if (type == Journal.class) {
             String name = "journal of " + request.source();

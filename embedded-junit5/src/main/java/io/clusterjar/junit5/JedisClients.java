@@ -1,7 +1,9 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
+import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
+import io.clusterjar.frameworks.SeedAddress;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -97,13 +99,13 @@ final class JedisClients implements ClientLibrary {
     }
 
     private static HostAndPort firstAddress(ClientRequest request) {
-        return new HostAndPort(request.firstHost(), request.firstPort());
+        return addresses(request).iterator().next();
     }
 
     private static Set<HostAndPort> addresses(ClientRequest request) {
         Set<HostAndPort> nodes = new LinkedHashSet<>();
-        for (String address : request.addresses()) {
-            nodes.add(new HostAndPort(ClientRequest.hostOf(address), ClientRequest.portOf(address)));
+        for (SeedAddress address : request.addresses()) {
+            nodes.add(new HostAndPort(address.host(), address.port()));
         }
         return nodes;
     }
@@ -116,16 +118,12 @@ final class JedisClients implements ClientLibrary {
         return configBuilder(request, request.sentinelLogin()).build();
     }
 
-    private static DefaultJedisClientConfig.Builder configBuilder(ClientRequest request, ClientRequest.Login login) {
+    private static DefaultJedisClientConfig.Builder configBuilder(ClientRequest request, ClientCredentials login) {
         DefaultJedisClientConfig.Builder builder = DefaultJedisClientConfig.builder()
                 .connectionTimeoutMillis(CONNECT_TIMEOUT_MS)
-                .socketTimeoutMillis(TIMEOUT_MS);
-        if (!login.username().isEmpty()) {
-            builder.user(login.username());
-        }
-        if (!login.password().isEmpty()) {
-            builder.password(login.password());
-        }
+                .socketTimeoutMillis(TIMEOUT_MS)
+                .user(login.user())
+                .password(login.passwordOrNull());
         Tls tls = request.tls();
         if (tls != null) {
             configureTls(builder, tls, request.verifiesHostName());

@@ -1,7 +1,9 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
+import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
+import io.clusterjar.frameworks.SeedAddress;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
@@ -138,7 +140,7 @@ final class LettuceClients implements ClientLibrary {
                 .withVerifyPeer(verifyMode(request))
                 .withTimeout(timeout(request));
         authenticate(builder, request.login());
-        for (String address : request.addresses()) {
+        for (SeedAddress address : request.addresses()) {
             builder.withSentinel(uri(address, request.sentinelLogin(), request));
         }
         return builder.build();
@@ -175,10 +177,10 @@ final class LettuceClients implements ClientLibrary {
         return request.tls() == null ? TIMEOUT : TIMEOUT_OVER_TLS;
     }
 
-    private static RedisURI uri(String address, ClientRequest.Login login, ClientRequest request) {
+    private static RedisURI uri(SeedAddress address, ClientCredentials login, ClientRequest request) {
         RedisURI.Builder builder = RedisURI.builder()
-                .withHost(ClientRequest.hostOf(address))
-                .withPort(ClientRequest.portOf(address))
+                .withHost(address.host())
+                .withPort(address.port())
                 .withSsl(request.tls() != null)
                 .withVerifyPeer(verifyMode(request))
                 .withTimeout(timeout(request));
@@ -186,9 +188,9 @@ final class LettuceClients implements ClientLibrary {
         return builder.build();
     }
 
-    private static void authenticate(RedisURI.Builder builder, ClientRequest.Login login) {
-        if (!login.username().isEmpty()) {
-            builder.withAuthentication(login.username(), login.password().toCharArray());
+    private static void authenticate(RedisURI.Builder builder, ClientCredentials login) {
+        if (login.user() != null) {
+            builder.withAuthentication(login.user(), login.password().toCharArray());
         } else if (!login.password().isEmpty()) {
             builder.withPassword(login.password().toCharArray());
         }

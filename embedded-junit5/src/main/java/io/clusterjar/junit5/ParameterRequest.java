@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.StableEndpoint;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.annotation.Annotation;
@@ -89,8 +90,12 @@ final class ParameterRequest {
         return deployment;
     }
 
+    DeploymentMode mode() {
+        return DeploymentMode.of(deployment);
+    }
+
     boolean isCluster() {
-        return deployment() instanceof EmbeddedCluster;
+        return mode() == DeploymentMode.CLUSTER;
     }
 
     /** Returns the declaration site, for messages. */
@@ -100,33 +105,35 @@ final class ParameterRequest {
 
     /** Returns the cluster, or throws an exception that names {@code feature} and {@code remedy}. */
     EmbeddedCluster cluster(String feature, String remedy) {
-        if (deployment() instanceof EmbeddedCluster cluster) {
-            return cluster;
+        if (!isCluster()) {
+            throw error(feature + " requires a cluster, but " + source + " starts " + mode().phrase() + "; "
+                    + (mode() == DeploymentMode.SENTINEL ? "use EmbeddedSentinel" : remedy));
         }
-        if (deployment() instanceof EmbeddedSentinel) {
-            throw error(feature + " requires a cluster, but " + source + " starts a Sentinel deployment; "
-                    + "use EmbeddedSentinel");
-        }
-        throw error(feature + " requires a cluster, but " + source + " starts a standalone deployment; " + remedy);
+        return (EmbeddedCluster) deployment;
     }
 
-    Optional<ClusterNode> node() {
-        Optional<Master> master = parameter.findAnnotation(Master.class);
-        if (master.isPresent()) {
-            if (deployment() instanceof EmbeddedSentinel redis) {
-                return Optional.of(lookUp(() -> redis.masterNamed(master.get().value())));
-            }
-            return Optional.of(lookUp(() -> cluster("@Master", "use @Node(\"node-1\")")
-                    .masterOf(master.get().value())));
+    /** Returns the Sentinel deployment, or throws an exception if it has another topology. */
+    EmbeddedSentinel sentinelDeployment() {
+        if (mode() != DeploymentMode.SENTINEL) {
+            throw error("requires sentinels, but " + source + " starts none; use @RedisSentinel");
         }
-        Optional<Replica> replica = parameter.findAnnotation(Replica.class);
+        return (EmbeddedSentinel) deployment;
+    }
+
+    /** The value of {@link Master} and {@link Replica} is a master name with Sentinel, and otherwise a key. */
+    Optional<ClusterNode> node() {
+        boolean byName = mode() == DeploymentMode.SENTINEL;
+        Optional<String> master = masterName();
+        if (master.isPresent()) {
+            return Optional.of(lookUp(() -> byName
+                    ? sentinelDeployment().masterNamed(master.get())
+                    : cluster("@Master", "use @Node(\"node-1\")").masterOf(master.get())));
+        }
+        Optional<String> replica = parameter.findAnnotation(Replica.class).map(Replica::value);
         if (replica.isPresent()) {
-            if (deployment() instanceof EmbeddedSentinel redis) {
-                return Optional.of(
-                        lookUp(() -> firstReplica(redis, replica.get().value())));
-            }
-            return Optional.of(lookUp(() -> cluster("@Replica", "use @Node(\"node-2\")")
-                    .replicaOf(replica.get().value())));
+            return Optional.of(lookUp(() -> byName
+                    ? firstReplica(sentinelDeployment(), replica.get())
+                    : cluster("@Replica", "use @Node(\"node-2\")").replicaOf(replica.get())));
         }
         return parameter
                 .findAnnotation(Node.class)

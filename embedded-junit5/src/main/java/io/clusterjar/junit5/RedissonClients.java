@@ -30,7 +30,7 @@ final class RedissonClients implements ClientLibrary {
         config.setThreads(THREADS);
         config.setNettyThreads(THREADS);
         String[] urls = request.addresses().stream()
-                .map(address -> (request.tls() == null ? "redis://" : "rediss://") + address)
+                .map(address -> (request.tls() == null ? "redis://" : "rediss://") + address.address())
                 .toArray(String[]::new);
         if (request.cluster()) {
             configure(config.useClusterServers(), request)
@@ -44,8 +44,8 @@ final class RedissonClients implements ClientLibrary {
                     .addNodeAddress(urls);
         } else if (request.usesSentinel()) {
             SentinelServersConfig servers = config.useSentinelServers();
-            if (!request.sentinelLogin().username().isEmpty()) {
-                servers.setSentinelUsername(request.sentinelLogin().username());
+            if (request.sentinelLogin().user() != null) {
+                servers.setSentinelUsername(request.sentinelLogin().user());
             }
             if (!request.sentinelLogin().password().isEmpty()) {
                 servers.setSentinelPassword(request.sentinelLogin().password());
@@ -82,8 +82,8 @@ final class RedissonClients implements ClientLibrary {
     @SuppressWarnings("deprecation") // Required for older Redisson versions.
     private static <T extends BaseConfig<T>> T configure(T servers, ClientRequest request) {
         servers.setTimeout(TIMEOUT_MS).setConnectTimeout(CONNECT_TIMEOUT_MS).setRetryAttempts(ATTEMPTS);
-        if (!request.login().username().isEmpty()) {
-            servers.setUsername(request.login().username());
+        if (request.login().user() != null) {
+            servers.setUsername(request.login().user());
         }
         if (!request.login().password().isEmpty()) {
             servers.setPassword(request.login().password());

@@ -1,6 +1,6 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.internal.settings.SystemSettings;
+import io.clusterjar.frameworks.FrameworkDefaults;
 import io.clusterjar.simulation.Seeds;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class SimulatedSeeds {
      */
     static Optional<String> setting(ExtensionContext context, String parameter) {
         return context.getConfigurationParameter(parameter)
-                .or(() -> Optional.ofNullable(SystemSettings.find(parameter)))
+                .or(() -> FrameworkDefaults.setting(parameter, null))
                 .filter(text -> !text.isBlank());
     }
 

@@ -1,8 +1,9 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ConnectionInfo;
+import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.SeedAddress;
 import java.lang.System.Logger.Level;
 
 /** Logs what a developer needs to connect {@code redis-cli} to a deployment, except passwords. */
@@ -10,14 +11,15 @@ final class AddressLog {
     private AddressLog() {}
 
     static void write(RedisDeployment deployment) {
-        StringBuilder line = new StringBuilder(deployment instanceof EmbeddedCluster ? "Redis Cluster" : "Redis")
+        ConnectionInfo info = ConnectionInfo.of(deployment);
+        StringBuilder line = new StringBuilder(info.mode() == DeploymentMode.CLUSTER ? "Redis Cluster" : "Redis")
                 .append(" started on ")
                 .append(String.join(", ", deployment.addresses()));
-        if (deployment instanceof EmbeddedSentinel redis) {
+        if (info.mode() == DeploymentMode.SENTINEL) {
             line.append("; sentinels of ")
-                    .append(String.join(", ", redis.masterNames()))
+                    .append(String.join(", ", info.masterNames()))
                     .append(" on ")
-                    .append(String.join(", ", redis.sentinelAddresses()));
+                    .append(SeedAddress.join(", ", info.sentinels()));
         }
         deployment.stableEndpoints().forEach(endpoint -> line.append("; ").append(endpoint));
         if (!deployment.password().isEmpty()) {

@@ -1,11 +1,6 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.RedisErrorException;
-import io.clusterjar.SentinelNode;
 import io.clusterjar.frameworks.DataCleanup;
 import java.util.List;
 import org.springframework.context.ApplicationContext;
@@ -44,42 +39,11 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
         if (cleanup == BetweenTests.RESET) {
             deployment.reset();
         } else {
-            healAndFlush(deployment);
+            DataCleanup.healAndFlush(deployment);
         }
         baseline.update(deployment);
         if (!unchanged && HAS_CLIENTS) {
             SharedConnections.renew(context);
-        }
-    }
-
-    private static void healAndFlush(RedisDeployment deployment) {
-        if (deployment.engine() == NodeEngine.EXTERNAL) {
-            deployment.reset(); // Removes external data only if that is allowed.
-            return;
-        }
-        DataCleanup.restoreClocks(deployment); // To the nodes, healing a skew would be another jump.
-        deployment.healAll();
-        deployment.await().fastForward().until("all sleeping nodes to resume", () -> deployment
-                .faults()
-                .isEmpty());
-        deployment.await().fastForward().converged();
-        if (deployment instanceof EmbeddedSentinel monitored) {
-            deployment
-                    .await()
-                    .fastForward()
-                    .until("all sentinels to leave TILT mode", () -> monitored.sentinels().stream()
-                            .noneMatch(SentinelNode::isTilted));
-        }
-        DataCleanup.redirectClients(deployment);
-        try {
-            for (ClusterNode master : deployment.masters()) {
-                master.execute("FLUSHALL");
-            }
-            DataCleanup.restoreClocks(deployment); // The waits have advanced the clock.
-            DataCleanup.restoreInitialData(deployment);
-            DataCleanup.clearFindings(deployment);
-        } catch (RedisErrorException e) {
-            deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
         }
     }
 

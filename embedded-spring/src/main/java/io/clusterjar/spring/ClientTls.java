@@ -2,7 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
-import io.clusterjar.frameworks.HostNameCheck;
+import io.clusterjar.frameworks.ConnectionInfo;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.SslOptions;
 import java.io.IOException;
@@ -32,7 +32,8 @@ record ClientTls(KeyManagerFactory keys, TrustManagerFactory trust, SSLContext c
             keys.init(tls.hasClientCertificate() ? load(tls.keyStore(), password) : null, password);
             TrustManagerFactory strict = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             strict.init(load(tls.trustStore(), password));
-            TrustManagerFactory trust = HostNameCheck.appliesTo(deployment) ? strict : ChainOnlyTrust.of(strict);
+            TrustManagerFactory trust =
+                    ConnectionInfo.certificateNamesHost(deployment) ? strict : ChainOnlyTrust.of(strict);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
             return new ClientTls(keys, trust, context);

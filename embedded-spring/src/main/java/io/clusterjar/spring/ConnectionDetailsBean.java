@@ -1,9 +1,9 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientCredentials;
+import io.clusterjar.frameworks.ConnectionInfo;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.SeedAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,20 +24,24 @@ final class ConnectionDetailsBean {
         details.put("getSslBundle", bundle);
         topology.put("getSslBundle", bundle);
         topology.put("getDatabase", login.database());
-        if (deployment instanceof EmbeddedCluster) {
-            topology.put("getNodes", nodes(type, SeedAddress.of(deployment)));
-            details.put("getCluster", Proxies.returning(nested(type, "Cluster"), topology));
-        } else if (deployment instanceof EmbeddedSentinel redis) {
-            topology.put("getMaster", redis.masterNames().get(0));
-            topology.put("getNodes", nodes(type, SeedAddress.of(redis.sentinels())));
-            topology.putAll(settings(ClientCredentials.ofSentinels(redis)));
-            details.put("getSentinel", Proxies.returning(nested(type, "Sentinel"), topology));
+        ConnectionInfo info = ConnectionInfo.of(deployment);
+        String member =
+                switch (info.mode()) {
+                    case CLUSTER -> "Cluster";
+                    case SENTINEL -> "Sentinel";
+                    case STANDALONE -> "Standalone";
+                };
+        if (info.mode() == DeploymentMode.STANDALONE) {
+            topology.put("getHost", info.seeds().get(0).host());
+            topology.put("getPort", info.seeds().get(0).port());
         } else {
-            SeedAddress master = SeedAddress.of(deployment).get(0);
-            topology.put("getHost", master.host());
-            topology.put("getPort", master.port());
-            details.put("getStandalone", Proxies.returning(nested(type, "Standalone"), topology));
+            topology.put("getNodes", nodes(type, info.entryPoints()));
         }
+        if (info.mode() == DeploymentMode.SENTINEL) {
+            topology.put("getMaster", info.masterName());
+            topology.putAll(settings(info.sentinelCredentials()));
+        }
+        details.put("get" + member, Proxies.returning(nested(type, member), topology));
         return Proxies.returning(type, details);
     }
 

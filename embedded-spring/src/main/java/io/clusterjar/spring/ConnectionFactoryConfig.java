@@ -1,9 +1,9 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientCredentials;
+import io.clusterjar.frameworks.ConnectionInfo;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.SeedAddress;
 import java.util.Collection;
 import java.util.List;
@@ -144,7 +144,7 @@ final class ConnectionFactoryConfig {
 
     /** Returns a configuration for the deployment that keeps the other settings of {@code own}. */
     private static RedisConfiguration create(RedisDeployment deployment, RedisConfiguration own) {
-        RedisConfiguration created = topologyOf(deployment, own);
+        RedisConfiguration created = topologyOf(ConnectionInfo.of(deployment), own);
         ClientLogin login = loginOf(own).validIn(deployment);
         ((WithAuthentication) created).setUsername(login.credentials().user());
         ((WithAuthentication) created)
@@ -155,9 +155,9 @@ final class ConnectionFactoryConfig {
         return created;
     }
 
-    private static RedisConfiguration topologyOf(RedisDeployment deployment, RedisConfiguration own) {
-        List<SeedAddress> seeds = SeedAddress.of(deployment);
-        if (deployment instanceof EmbeddedCluster) {
+    private static RedisConfiguration topologyOf(ConnectionInfo info, RedisConfiguration own) {
+        List<SeedAddress> seeds = info.seeds();
+        if (info.mode() == DeploymentMode.CLUSTER) {
             RedisClusterConfiguration cluster = new RedisClusterConfiguration();
             seeds.forEach(node -> cluster.addClusterNode(new RedisNode(node.host(), node.port())));
             if (own instanceof ClusterConfiguration original && original.getMaxRedirects() != null) {
@@ -165,11 +165,11 @@ final class ConnectionFactoryConfig {
             }
             return cluster;
         }
-        if (deployment instanceof EmbeddedSentinel redis) {
+        if (info.mode() == DeploymentMode.SENTINEL) {
             RedisSentinelConfiguration sentinel = new RedisSentinelConfiguration();
-            sentinel.master(redis.masterNames().get(0));
-            redis.sentinels().forEach(node -> sentinel.addSentinel(new RedisNode(node.host(), node.port())));
-            ClientCredentials credentials = ClientCredentials.ofSentinels(redis);
+            sentinel.master(info.masterName());
+            info.sentinels().forEach(node -> sentinel.addSentinel(new RedisNode(node.host(), node.port())));
+            ClientCredentials credentials = info.sentinelCredentials();
             sentinel.setSentinelUsername(credentials.user());
             sentinel.setSentinelPassword(RedisPassword.of(credentials.passwordOrNull()));
             return sentinel;

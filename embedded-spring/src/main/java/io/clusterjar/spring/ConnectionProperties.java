@@ -1,10 +1,10 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
+import io.clusterjar.frameworks.ConnectionInfo;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.SeedAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -74,16 +74,11 @@ final class ConnectionProperties {
     static void removeOtherTopologies(Object boundProperties, RedisDeployment deployment) {
         BeanWrapper members = new BeanWrapperImpl(boundProperties);
         for (String topology : TOPOLOGIES.keySet()) {
-            if (!topology.equals(topologyOf(deployment)) && members.isWritableProperty(topology)) {
+            if (!topology.equalsIgnoreCase(DeploymentMode.of(deployment).name())
+                    && members.isWritableProperty(topology)) {
                 members.setPropertyValue(topology, null);
             }
         }
-    }
-
-    private static String topologyOf(RedisDeployment deployment) {
-        return deployment instanceof EmbeddedCluster
-                ? "cluster"
-                : deployment instanceof EmbeddedSentinel ? "sentinel" : "standalone";
     }
 
     private static void putAddresses(
@@ -95,20 +90,18 @@ final class ConnectionProperties {
                 .map(name -> PREFIX + topology + "." + name)
                 .filter(environment::containsProperty)
                 .forEach(name -> properties.put(name, "")));
-        List<SeedAddress> seeds = SeedAddress.of(deployment);
-        SeedAddress first = seeds.get(0);
+        ConnectionInfo info = ConnectionInfo.of(deployment);
+        SeedAddress first = info.seeds().get(0);
         properties.put(PREFIX + "host", first.host());
         properties.put(PREFIX + "port", first.port());
-        boolean cluster = deployment instanceof EmbeddedCluster;
+        boolean cluster = info.mode() == DeploymentMode.CLUSTER;
         properties.put(PREFIX + "database", login.database());
         if (cluster) {
-            properties.put(
-                    PREFIX + "cluster.nodes",
-                    String.join(",", seeds.stream().map(SeedAddress::address).toList()));
-        } else if (deployment instanceof EmbeddedSentinel redis) {
-            properties.put(PREFIX + "sentinel.master", redis.masterNames().get(0));
-            properties.put(PREFIX + "sentinel.nodes", String.join(",", redis.sentinelAddresses()));
-            putCredentials(properties, environment, "sentinel.", ClientCredentials.ofSentinels(redis));
+            properties.put(PREFIX + "cluster.nodes", SeedAddress.join(",", info.seeds()));
+        } else if (info.mode() == DeploymentMode.SENTINEL) {
+            properties.put(PREFIX + "sentinel.master", info.masterName());
+            properties.put(PREFIX + "sentinel.nodes", SeedAddress.join(",", info.sentinels()));
+            putCredentials(properties, environment, "sentinel.", info.sentinelCredentials());
         }
         if (environment.containsProperty(PREFIX + "url")) {
             properties.put(

@@ -1,8 +1,8 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.DeploymentMode;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Map;
  */
 record DeploymentHealth(String status, Map<String, String> nodes) {
     static DeploymentHealth of(RedisDeployment deployment) {
-        boolean serving = deployment instanceof EmbeddedCluster
+        boolean serving = DeploymentMode.of(deployment) == DeploymentMode.CLUSTER
                 ? deployment.isClusterOk()
                 : !deployment.masters().isEmpty();
         Map<String, String> nodes = new LinkedHashMap<>();

@@ -1,7 +1,7 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ final class FailoverAdvice {
 
     /** Returns the advice, or an empty string if no failover occurred or no property is missing. */
     static String of(RedisDeployment deployment, Environment environment) {
-        if (!(deployment instanceof EmbeddedCluster)
+        if (DeploymentMode.of(deployment) != DeploymentMode.CLUSTER
                 || !HAS_LETTUCE
                 || "jedis".equalsIgnoreCase(environment.getProperty(ConnectionProperties.PREFIX + "client-type"))
                 || !deployment.timeline().jsonLines().contains(ELECTED)) {

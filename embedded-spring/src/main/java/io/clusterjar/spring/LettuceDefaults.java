@@ -1,8 +1,8 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.ConnectionInfo;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.MasterSuccessor;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
@@ -29,13 +29,14 @@ final class LettuceDefaults {
     private LettuceDefaults() {}
 
     static void register(ConfigurableListableBeanFactory beans, RedisDeployment deployment) {
-        if (deployment instanceof EmbeddedCluster
+        DeploymentMode mode = DeploymentMode.of(deployment);
+        if (mode == DeploymentMode.CLUSTER
                 && !register(beans, "LettuceClientOptionsBuilderCustomizer", LettuceDefaults::dropReplacedMasters)) {
             register(beans, "LettuceClientConfigurationBuilderCustomizer", BeforeBoot34::dropReplacedMasters);
         }
         register(beans, "ClientResourcesBuilderCustomizer", builder -> {
-            if (deployment instanceof EmbeddedSentinel redis) {
-                followSuccessor((ClientResources.Builder) builder, redis);
+            if (mode == DeploymentMode.SENTINEL) {
+                followSuccessor((ClientResources.Builder) builder, deployment);
             }
         });
     }
@@ -53,9 +54,9 @@ final class LettuceDefaults {
         }
     }
 
-    private static void followSuccessor(ClientResources.Builder builder, EmbeddedSentinel redis) {
+    private static void followSuccessor(ClientResources.Builder builder, RedisDeployment redis) {
         MasterSuccessor successor =
-                new MasterSuccessor(redis, redis.masterNames().get(0), null);
+                new MasterSuccessor(redis, ConnectionInfo.of(redis).masterName(), null);
         builder.reconnectDelay(() -> Delay.exponential(Duration.ZERO, MAX_RECONNECT_DELAY, 2, TimeUnit.MILLISECONDS))
                 .socketAddressResolver(MappingSocketAddressResolver.create((HostAndPort address) ->
                         HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));

@@ -1,11 +1,10 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
-import io.clusterjar.frameworks.HostNameCheck;
+import io.clusterjar.frameworks.ConnectionInfo;
+import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.SeedAddress;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -57,20 +56,20 @@ final class RedissonConfig {
 
     /** Makes the client use the deployment. Addresses that already name the deployment are kept. */
     void redirectTo(RedisDeployment deployment) {
+        ConnectionInfo info = ConnectionInfo.of(deployment);
         Mode own = mode();
         ClientCredentials inUrl = urls().isEmpty() ? null : ClientLogin.userIn(urls().get(0));
         List<SeedAddress> addresses = addresses();
         boolean reaches = !addresses.isEmpty() && addresses.stream().allMatch(it -> it.belongsTo(deployment));
-        Mode mode = own != null && reaches ? own : modeFor(deployment, own);
+        Mode mode = own != null && reaches ? own : modeFor(info, own);
         if (mode != own) {
             switchMode(own, mode);
         }
         DirectFieldAccessor servers = servers(mode);
         if (!reaches) {
-            addresses = SeedAddress.of(deployment);
-            if (deployment instanceof EmbeddedSentinel redis) {
-                addresses = SeedAddress.of(redis.sentinels());
-                servers.setPropertyValue("masterName", redis.masterNames().get(0));
+            addresses = info.entryPoints();
+            if (mode == Mode.SENTINEL) {
+                servers.setPropertyValue("masterName", info.masterName());
             }
             if (servers.isWritableProperty("natMapper")) { // It maps to production addresses.
                 Object defaults = BeanUtils.instantiateClass(servers.getWrappedClass());
@@ -78,19 +77,18 @@ final class RedissonConfig {
             }
         }
         setAddresses(mode, addresses, deployment.usesTls() ? "rediss://" : "redis://");
-        setLogin(mode, inUrl, deployment);
+        setLogin(mode, inUrl, deployment, info);
         if (deployment.usesTls()) {
             setCertificates(servers, deployment);
         }
     }
 
-    private static Mode modeFor(RedisDeployment deployment, @Nullable Mode own) {
-        if (deployment instanceof EmbeddedCluster) {
-            return Mode.CLUSTER;
-        } else if (deployment instanceof EmbeddedSentinel) {
-            return Mode.SENTINEL;
-        }
-        return own == Mode.REPLICATED || own == Mode.MASTER_SLAVE ? own : Mode.SINGLE;
+    private static Mode modeFor(ConnectionInfo info, @Nullable Mode own) {
+        return switch (info.mode()) {
+            case CLUSTER -> Mode.CLUSTER;
+            case SENTINEL -> Mode.SENTINEL;
+            case STANDALONE -> own == Mode.REPLICATED || own == Mode.MASTER_SLAVE ? own : Mode.SINGLE;
+        };
     }
 
     /** Replaces the server configuration. Settings that both modes have, such as timeouts, are kept. */
@@ -122,17 +120,18 @@ final class RedissonConfig {
         }
     }
 
-    private void setLogin(Mode mode, @Nullable ClientCredentials inUrl, RedisDeployment deployment) {
+    private void setLogin(
+            Mode mode, @Nullable ClientCredentials inUrl, RedisDeployment deployment, ConnectionInfo info) {
         DirectFieldAccessor servers = servers(mode);
         ClientCredentials configured = ClientCredentials.of(text(servers, "username"), text(servers, "password"));
         ClientCredentials credentials = (inUrl == null ? configured : inUrl).validIn(deployment);
         set(servers, "username", credentials.user());
         set(servers, "password", credentials.passwordOrNull());
-        if (mode == Mode.SENTINEL && deployment instanceof EmbeddedSentinel redis) {
-            ClientCredentials sentinels = ClientCredentials.ofSentinels(redis);
+        if (mode == Mode.SENTINEL && info.mode() == DeploymentMode.SENTINEL) {
+            ClientCredentials sentinels = info.sentinelCredentials();
             servers.setPropertyValue("sentinelUsername", sentinels.user());
             servers.setPropertyValue("sentinelPassword", sentinels.passwordOrNull());
-            if (redis.sentinels().size() == 1) {
+            if (info.sentinels().size() == 1) {
                 servers.setPropertyValue("checkSentinelsList", false); // The check requires two sentinels.
             }
         }
@@ -150,7 +149,7 @@ final class RedissonConfig {
         for (String field : List.of("sslKeystoreType", "sslTrustManagerFactory", "sslKeyManagerFactory")) {
             set(servers, field, null);
         }
-        if (!HostNameCheck.appliesTo(deployment)) {
+        if (!ConnectionInfo.certificateNamesHost(deployment)) {
             set(servers, "sslVerificationMode", "CA_ONLY");
             set(servers, "sslEnableEndpointIdentification", false); // Its predecessor.
         }

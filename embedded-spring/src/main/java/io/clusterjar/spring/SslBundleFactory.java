@@ -2,7 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
-import io.clusterjar.frameworks.HostNameCheck;
+import io.clusterjar.frameworks.ConnectionInfo;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslManagerBundle;
@@ -30,7 +30,7 @@ final class SslBundleFactory {
         PemSslStoreDetails trustStore =
                 PemSslStoreDetails.forCertificate(tls.caCertificate().toUri().toString());
         SslBundle bundle = SslBundle.of(new PemSslStoreBundle(keyStore, trustStore));
-        if (HostNameCheck.appliesTo(deployment)) {
+        if (ConnectionInfo.certificateNamesHost(deployment)) {
             return bundle;
         }
         SslManagerBundle managers = SslManagerBundle.of(

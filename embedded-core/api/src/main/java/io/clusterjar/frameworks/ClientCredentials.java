@@ -1,13 +1,12 @@
 package io.clusterjar.frameworks;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.access.Handles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The credentials that the application uses.
+ * The credentials that a client uses.
  *
  * @param user null for the default user
  * @param password empty for none
@@ -18,11 +17,6 @@ public record ClientCredentials(@Nullable String user, String password) {
     /** Returns the credentials for settings in which null and an empty string both mean none. */
     public static ClientCredentials of(@Nullable String user, @Nullable String password) {
         return new ClientCredentials(user == null || user.isEmpty() ? null : user, password == null ? "" : password);
-    }
-
-    /** Returns the credentials for the sentinels. */
-    public static ClientCredentials ofSentinels(EmbeddedSentinel redis) {
-        return of(redis.sentinelUsername(), redis.sentinelPassword());
     }
 
     /** Returns these credentials if the deployment defines their user, or else the deployment's own. */

@@ -1,8 +1,12 @@
 package io.clusterjar.frameworks;
 
+import io.clusterjar.Await;
+import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.RedisErrorException;
 import io.clusterjar.access.Handles;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.managed.ControlPlane;
 
@@ -10,35 +14,38 @@ import io.clusterjar.internal.managed.ControlPlane;
 public final class DataCleanup {
     private DataCleanup() {}
 
-    /** Returns all wall clocks to the JVM's time, as a reset does. */
-    public static void restoreClocks(RedisDeployment deployment) {
-        Launcher launcher = Handles.deployment(deployment).launcher();
-        InternalCalls.atSafepoint(launcher, launcher::restoreClocks);
-    }
-
-    /** Writes the initial data, if there is any, to the flushed masters and waits for the replicas. */
-    public static void restoreInitialData(RedisDeployment deployment) {
-        Launcher launcher = Handles.deployment(deployment).launcher();
-        if (InternalCalls.call(() -> launcher.data().restore(launcher))) {
-            deployment.await().replicated();
+    /** Heals all faults, restores the clocks and the initial data, and discards what the last test has recorded. */
+    public static void healAndFlush(RedisDeployment handle) {
+        Deployment deployment = Handles.deployment(handle);
+        Launcher launcher = deployment.launcher();
+        if (deployment.engine() == NodeEngine.EXTERNAL) {
+            deployment.reset(); // Removes external data only if that is allowed.
+            return;
         }
-    }
-
-    /** Points the stable endpoints, if there are any, to the current master, and disconnects former masters' clients. */
-    public static void redirectClients(RedisDeployment deployment) {
-        ControlPlane control = Handles.deployment(deployment).controlPlane();
+        deployment.atSafepoint(launcher::restoreClocks); // To the nodes, healing a skew would be another jump.
+        handle.healAll();
+        Await await = handle.await().fastForward();
+        await.until("all sleeping nodes to resume", () -> handle.faults().isEmpty());
+        await.converged();
+        await.until("all sentinels to leave TILT mode", () -> deployment.topology().sentinels().stream()
+                .noneMatch(server -> server.sentinel().isTilted()));
+        ControlPlane control = deployment.controlPlane();
         if (control != null) {
-            InternalCalls.atSafepoint(Handles.deployment(deployment).launcher(), control::onCleanup);
+            deployment.atSafepoint(control::onCleanup); // Disconnects the clients of former masters.
         }
-    }
-
-    /** Discards the recorded requests, the timeline with its fault history, and the latest fault plan. */
-    public static void clearFindings(RedisDeployment deployment) {
-        Launcher launcher = Handles.deployment(deployment).launcher();
-        InternalCalls.atSafepoint(launcher, () -> {
-            launcher.requests().recordingSwitch().clear();
-            Handles.deployment(deployment).chaos().clear();
-            launcher.clearTimeline("emptied");
-        });
+        try {
+            handle.masters().forEach(master -> master.execute("FLUSHALL"));
+            deployment.atSafepoint(launcher::restoreClocks); // The waits have advanced the clock.
+            if (InternalCalls.call(() -> launcher.data().restore(launcher))) {
+                handle.await().replicated();
+            }
+            deployment.atSafepoint(() -> {
+                launcher.requests().recordingSwitch().clear();
+                deployment.chaos().clear();
+                launcher.clearTimeline("emptied");
+            });
+        } catch (RedisErrorException e) {
+            deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
+        }
     }
 }

@@ -3,9 +3,6 @@ package io.clusterjar.frameworks;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.access.Handles;
-import io.clusterjar.internal.settings.SystemSettings;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Turns request recording on for the deployments of a test framework. */
@@ -23,31 +20,12 @@ public final class DefaultRecording {
      * @throws IllegalArgumentException if the value is invalid
      */
     public static boolean isEnabled(@Nullable String configured) {
-        String value = configured == null || configured.isBlank()
-                ? Optional.ofNullable(SystemSettings.find(PROPERTY))
-                        .orElse("true")
-                        .strip()
-                : configured.strip();
+        String value =
+                FrameworkDefaults.setting(PROPERTY, configured).orElse("true").strip();
         if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
             throw new IllegalArgumentException(PROPERTY + "=" + value + " is not one of [true, false]");
         }
         return value.equalsIgnoreCase("true");
-    }
-
-    /**
-     * Starts a deployment and its recording, unless the builder or {@value #PROPERTY} has turned that off, or the nodes
-     * are not embedded.
-     *
-     * @param configured see {@link #isEnabled}
-     * @throws IllegalArgumentException if the property is invalid; the deployment is then not started
-     */
-    public static <D extends RedisDeployment> D start(@Nullable String configured, Supplier<D> starter) {
-        boolean enabled = isEnabled(configured);
-        D deployment = starter.get();
-        if (enabled) {
-            enable(deployment);
-        }
-        return deployment;
     }
 
     /** Starts recording, unless the builder has turned it off or the nodes are not embedded. */

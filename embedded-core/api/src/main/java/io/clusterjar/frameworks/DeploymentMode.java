@@ -4,6 +4,9 @@ import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.deployment.DeploymentTopology;
 
 /** The topology that a user declares, and that a client must be configured for. */
 public enum DeploymentMode {
@@ -15,6 +18,11 @@ public enum DeploymentMode {
 
     DeploymentMode(String phrase) {
         this.phrase = phrase;
+    }
+
+    public static DeploymentMode of(RedisDeployment deployment) {
+        DeploymentTopology topology = Handles.deployment(deployment).topology();
+        return topology.isCluster() ? CLUSTER : topology.masterNames().isEmpty() ? STANDALONE : SENTINEL;
     }
 
     DeploymentBuilder<?> newBuilder() {

@@ -3,6 +3,8 @@ package io.clusterjar.frameworks;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.access.Handles;
 import io.clusterjar.internal.settings.ClockSettings;
+import io.clusterjar.internal.settings.SystemSettings;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +23,21 @@ public final class FrameworkDefaults {
             Function<String, @Nullable String> properties, Supplier<D> starter) {
         ClockSettings configured = ClockSettings.parse(
                 properties.apply(ClockSettings.SKIP_PROPERTY), properties.apply(ClockSettings.KEEP_PROPERTY));
-        D deployment = DefaultRecording.start(properties.apply(DefaultRecording.PROPERTY), starter);
+        boolean records = DefaultRecording.isEnabled(properties.apply(DefaultRecording.PROPERTY));
+        D deployment = starter.get();
+        if (records) {
+            DefaultRecording.enable(deployment);
+        }
         Handles.deployment(deployment).launcher().applyClockDefaults(configured);
         return deployment;
+    }
+
+    /**
+     * Returns the value in the framework's configuration or, if that is null or blank, the system property or
+     * environment variable. Gradle forwards only the environment to tests by default.
+     */
+    public static Optional<String> setting(String property, @Nullable String configured) {
+        return Optional.ofNullable(
+                configured == null || configured.isBlank() ? SystemSettings.find(property) : configured);
     }
 }

@@ -3,6 +3,7 @@ package io.clusterjar.frameworks;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.access.Handles;
 import java.util.Set;
@@ -26,10 +27,11 @@ public final class MasterSuccessor {
     /**
      * Creates the mapping for one master name.
      *
+     * @param deployment a Sentinel deployment
      * @param view the view of the client, or null if it uses the nodes' own addresses
      */
-    public MasterSuccessor(EmbeddedSentinel deployment, String masterName, @Nullable ClientView view) {
-        this.deployment = deployment;
+    public MasterSuccessor(RedisDeployment deployment, String masterName, @Nullable ClientView view) {
+        this.deployment = (EmbeddedSentinel) deployment;
         this.masterName = masterName;
         this.view = view;
         deployment.queryAtomically(() -> hasSentinel() && members.addAll(deployment.replicasOf(namedMaster())));

@@ -2,34 +2,29 @@ package io.clusterjar.frameworks;
 
 import io.clusterjar.ClientView;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
-import io.clusterjar.StableEndpoint;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** An address that the application connects to. */
+/** An address that a client connects to. */
 public record SeedAddress(String host, int port) {
-    /** Returns the primary or configuration endpoint if there is one, and otherwise all nodes, masters first. */
-    public static List<SeedAddress> of(RedisDeployment deployment) {
-        if (deployment.stableEndpoints().isEmpty()) {
-            return of(deployment.nodes());
-        }
-        StableEndpoint endpoint = deployment.stableEndpoints().get(0);
-        return List.of(new SeedAddress(endpoint.host(), endpoint.port()));
+    /** Parses {@code host:port}. */
+    public static SeedAddress parse(String address) {
+        int colon = address.lastIndexOf(':');
+        return new SeedAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     }
 
-    public static List<SeedAddress> of(List<? extends ServerNode> servers) {
-        return servers.stream()
-                .map(server -> new SeedAddress(server.host(), server.port()))
-                .toList();
+    public static String join(String separator, List<SeedAddress> addresses) {
+        return String.join(
+                separator, addresses.stream().map(SeedAddress::address).toList());
     }
 
     /** Returns true if this is the address of a server, a stable endpoint or a client view of the deployment. */
     public boolean belongsTo(RedisDeployment deployment) {
-        List<SeedAddress> known = new ArrayList<>(of(deployment.servers()));
+        List<SeedAddress> known = new ArrayList<>();
+        deployment.servers().forEach(it -> known.add(new SeedAddress(it.host(), it.port())));
         deployment.stableEndpoints().forEach(it -> known.add(new SeedAddress(it.host(), it.port())));
         for (ClientView view : deployment.clientViews()) {
             deployment.servers().forEach(it -> known.add(new SeedAddress(it.host(), view.portOf(it))));

@@ -31,7 +31,7 @@ class DependentModulesTest {
 
     /** The packages that are exported only to the JUnit and Spring modules. */
     private static final Set<String> EXTENSION_PACKAGES =
-            Set.of(".engine.port.time", ".frameworks", ".internal", ".internal.report");
+            Set.of(".access", ".engine.port.time", ".frameworks", ".internal.report");
 
     /** The packages outside the API that each module may use. The samples share {@code serve} with the tool. */
     private static final Map<String, Set<String>> OTHER_PACKAGES = Map.of(

@@ -13,7 +13,8 @@ import io.clusterjar.JournalEntry;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
-import io.clusterjar.frameworks.DataCleanup;
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.deployment.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,7 +181,8 @@ class ClockAfterResetTest {
                 deployment.replicas().forEach(replica -> replica.clock().skew(Duration.ofHours(1)));
                 deployment.clock().advance(DAY);
 
-                DataCleanup.restoreClocks(deployment);
+                Deployment internal = Handles.deployment(deployment);
+                internal.atSafepoint(internal.launcher()::restoreClocks);
 
                 assertShowsJvmTime(deployment);
                 assertFailsOverInTime(deployment);

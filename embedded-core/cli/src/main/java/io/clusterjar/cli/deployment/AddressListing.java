@@ -3,14 +3,14 @@ package io.clusterjar.cli.deployment;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.ServerNode;
 import io.clusterjar.SlotRange;
-import java.util.ArrayList;
+import io.clusterjar.frameworks.DeploymentMode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,13 +21,10 @@ public final class AddressListing {
 
     /** Returns the Redis nodes, then the sentinels, then the proxies. */
     public static List<ServerNode> servers(RedisDeployment deployment) {
-        List<ServerNode> servers =
-                new ArrayList<>(requireNonNull(deployment, "deployment").nodes());
-        if (deployment instanceof EmbeddedSentinel redis) {
-            servers.addAll(redis.sentinels());
-        }
-        deployment.servers().stream().filter(ProxyNode.class::isInstance).forEach(servers::add);
-        return servers;
+        return requireNonNull(deployment, "deployment").servers().stream()
+                .sorted(Comparator.comparingInt(
+                        server -> server instanceof ClusterNode ? 0 : server instanceof SentinelNode ? 1 : 2))
+                .toList();
     }
 
     /** Returns what a server does, such as {@code master of slots 0-5460}. A proxy is described by its name. */
@@ -39,16 +36,19 @@ public final class AddressListing {
         if (master.isPresent()) {
             return "replica of " + master.get().address();
         }
-        if (node.deployment() instanceof EmbeddedSentinel redis) {
-            return "master "
-                    + redis.masterNames().stream()
-                            .filter(name -> redis.masterNamed(name) == node)
-                            .collect(Collectors.joining(" "));
-        }
-        return !(node.deployment() instanceof EmbeddedCluster)
-                ? "master"
-                : "master of slots "
+        return switch (DeploymentMode.of(node.deployment())) {
+            case CLUSTER ->
+                "master of slots "
                         + node.slots().stream().map(SlotRange::toString).collect(Collectors.joining(" "));
+            case STANDALONE -> "master";
+            case SENTINEL -> "master " + namesOf(node, (EmbeddedSentinel) node.deployment());
+        };
+    }
+
+    private static String namesOf(ClusterNode master, EmbeddedSentinel redis) {
+        return redis.masterNames().stream()
+                .filter(name -> redis.masterNamed(name) == master)
+                .collect(Collectors.joining(" "));
     }
 
     /**
@@ -61,9 +61,10 @@ public final class AddressListing {
         ServerNode last = servers.get(servers.size() - 1);
         ServerNode target = last instanceof ProxyNode
                 ? last
-                : deployment instanceof EmbeddedSentinel redis
-                        ? redis.sentinels().get(0)
-                        : servers.get(0);
+                : servers.stream()
+                        .filter(SentinelNode.class::isInstance)
+                        .findFirst()
+                        .orElse(servers.get(0));
         return redisCli(deployment, target, login);
     }
 
@@ -79,7 +80,7 @@ public final class AddressListing {
         if (deployment.usesTls()) {
             command.append(" --tls --cacert ").append(deployment.tls().caCertificate());
         }
-        if (deployment instanceof EmbeddedCluster && !(target instanceof ProxyNode)) {
+        if (DeploymentMode.of(deployment) == DeploymentMode.CLUSTER && !(target instanceof ProxyNode)) {
             command.append(" -c");
         }
         command.append(" -p ").append(target.port());

@@ -11,8 +11,10 @@ import io.clusterjar.cli.deployment.AddressListing;
 import io.clusterjar.cli.support.Table;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.control.ControlServer;
+import io.clusterjar.frameworks.ConnectionInfo;
+import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.SeedAddress;
 import java.io.PrintStream;
-import java.util.List;
 
 /** What {@code up} prints when the deployment is ready, for people and for scripts. */
 record Announcement(RedisDeployment deployment, ControlServer server, StateFile state) {
@@ -41,9 +43,10 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
     private Table connectionHints() {
         Table hints = new Table();
         boolean login = !deployment.password().isEmpty();
-        if (!(deployment instanceof EmbeddedSentinel redis)) {
+        if (DeploymentMode.of(deployment) != DeploymentMode.SENTINEL) {
             return hints.row("Connect with:", AddressListing.redisCli(deployment, login));
         }
+        EmbeddedSentinel redis = (EmbeddedSentinel) deployment;
         for (ServerNode node : redis.servers()) {
             if (node instanceof ProxyNode) {
                 hints.row("Proxy:", AddressListing.redisCli(redis, node, login));
@@ -70,7 +73,9 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
         json.set("addresses", Json.array(deployment.addresses()));
         json.set(
                 "sentinelAddresses",
-                Json.array(deployment instanceof EmbeddedSentinel redis ? redis.sentinelAddresses() : List.of()));
+                Json.array(ConnectionInfo.of(deployment).sentinels().stream()
+                        .map(SeedAddress::address)
+                        .toList()));
         json.set(
                 "proxyAddresses",
                 Json.array(deployment.servers().stream()
