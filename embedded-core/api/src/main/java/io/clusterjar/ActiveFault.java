@@ -129,9 +129,11 @@ public final class ActiveFault implements Fault {
     }
 
     static List<ActiveFault> listOf(RedisDeployment deployment) {
-        return deployment.queryEvenIfClosed(() -> deployment.faultRegistry().active().stream()
+        return deployment.internal().queryEvenIfClosed(() -> deployment.internal().faultRegistry().active().stream()
                 .map(entry -> new ActiveFault(
-                        entry, Duration.ofNanos(deployment.launcher().recorder().sinceStartNs(entry.injectedAtNs()))))
+                        entry,
+                        Duration.ofNanos(
+                                deployment.internal().launcher().recorder().sinceStartNs(entry.injectedAtNs()))))
                 .toList());
     }
 

@@ -28,7 +28,7 @@ public final class Backstage {
     public static <T> T of(RedisDeployment deployment, Class<T> type) {
         Objects.requireNonNull(deployment, "deployment");
         Objects.requireNonNull(type, "type");
-        return type.cast(deployment.launcher());
+        return type.cast(deployment.internal().launcher());
     }
 
     /**

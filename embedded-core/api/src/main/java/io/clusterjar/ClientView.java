@@ -64,8 +64,10 @@ public final class ClientView implements Endpoint, AutoCloseable {
      * @since 0.1.0
      */
     public Optional<ServerNode> placedWith() {
-        String node = deployment.queryEvenIfClosed(
-                () -> deployment.launcher().runtime().network().colocationOf(endpoint()));
+        String node = deployment
+                .internal()
+                .queryEvenIfClosed(() ->
+                        deployment.internal().launcher().runtime().network().colocationOf(endpoint()));
         return deployment.servers().stream()
                 .filter(server -> server.name().equals(node))
                 .findFirst();
@@ -106,7 +108,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
      */
     public boolean canReach(ServerNode node) {
         ServerNode.requireIn(deployment, "node", node);
-        return deployment.query(() -> node.server().isReachableFrom(name()));
+        return deployment.internal().query(() -> node.server().isReachableFrom(name()));
     }
 
     private Address viewAddress(ServerNode node) {
@@ -123,10 +125,10 @@ public final class ClientView implements Endpoint, AutoCloseable {
      *     {@link #addresses()} instead
      */
     public Socket socket() {
-        if (deployment.launcher().runtime() instanceof VirtualTimeRuntime runtime) {
+        if (deployment.internal().launcher().runtime() instanceof VirtualTimeRuntime runtime) {
             return runtime.client(name()).socket();
         }
-        throw new ClusterjarException(deployment.launcher().name()
+        throw new ClusterjarException(deployment.name()
                 + " runs in real time, and socket() requires virtual time. Connect to addresses() instead.");
     }
 

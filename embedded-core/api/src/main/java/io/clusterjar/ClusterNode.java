@@ -149,7 +149,7 @@ public final class ClusterNode extends ServerNode {
      * @since 0.1.0
      */
     public NodeSnapshot snapshot() {
-        return deployment().queryEvenIfClosed(() -> new NodeSnapshot(this));
+        return deployment().internal().queryEvenIfClosed(() -> new NodeSnapshot(this));
     }
 
     /**
@@ -173,7 +173,7 @@ public final class ClusterNode extends ServerNode {
 
     /** Creates an in-process client for this node. It does not follow redirects. The caller must close it. */
     public LocalClient client() {
-        deployment().checkOpen();
+        deployment().internal().checkOpen();
         return new LocalClient(deployment(), this);
     }
 
@@ -182,7 +182,7 @@ public final class ClusterNode extends ServerNode {
      * command throws {@link RedisErrorException}. The caller must close the client.
      */
     public LocalClient client(String user, String password) {
-        deployment().checkOpen();
+        deployment().internal().checkOpen();
         return new LocalClient(deployment(), this, user, password);
     }
 }

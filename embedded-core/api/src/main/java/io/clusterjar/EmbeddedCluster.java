@@ -95,7 +95,7 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     /** Returns a new in-process client that follows redirects. The caller must close it. */
     public LocalClient client() {
-        checkOpen();
+        internal().checkOpen();
         return new LocalClient(this, null);
     }
 
@@ -104,7 +104,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      * wrong, the first command throws {@link RedisErrorException}. The caller must close the client.
      */
     public LocalClient client(String user, String password) {
-        checkOpen();
+        internal().checkOpen();
         return new LocalClient(this, null, user, password);
     }
 
@@ -226,7 +226,7 @@ public final class EmbeddedCluster extends RedisDeployment {
     public RollingUpgrade rollingUpgrade(ServerVersion version, UpgradeStep step) {
         Objects.requireNonNull(version, "version");
         Objects.requireNonNull(step, "step");
-        checkOpen();
+        internal().checkOpen();
         internal().requireEmbedded("rollingUpgrade(..)");
         return RollingUpgrade.start(this, version, step);
     }

@@ -94,9 +94,9 @@ public final class EmbeddedSentinel extends RedisDeployment {
      */
     public SentinelListener.Registration listen(SentinelListener listener) {
         Objects.requireNonNull(listener, "listener");
-        checkOpen();
+        internal().checkOpen();
         ListenerAdapter adapter = new ListenerAdapter(listener);
-        InternalCalls.run(() -> launcher().lifecycle().addListener(adapter));
+        InternalCalls.run(() -> internal().launcher().lifecycle().addListener(adapter));
         internal().addResettable(adapter);
         return adapter;
     }
@@ -112,7 +112,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
 
         @Override
         public void close() {
-            launcher().ifOpen(() -> closed = true);
+            internal().launcher().ifOpen(() -> closed = true);
             internal().removeResettable(this);
         }
 

@@ -2,7 +2,6 @@ package io.clusterjar;
 
 import io.clusterjar.engine.intercept.JournalBuffer;
 import io.clusterjar.engine.intercept.JournalRecord;
-import io.clusterjar.internal.InternalCalls;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,8 +48,8 @@ public final class Journal implements AutoCloseable {
         this.deployment = deployment;
         this.permanent = permanent;
         this.log = new JournalBuffer();
-        InternalCalls.atSafepoint(deployment.launcher(), () -> {
-            deployment.launcher().requests().startJournal(log, this);
+        deployment.internal().atSafepoint(() -> {
+            deployment.internal().launcher().requests().startJournal(log, this);
             if (!permanent) { // a standing journal starts before any client connects
                 recordPendingRequests();
             }
@@ -104,7 +103,7 @@ public final class Journal implements AutoCloseable {
         pattern.requireIn(deployment);
         List<JournalEntry> all = new ArrayList<>();
         // Read both lists at one safepoint, so that no request is missed or duplicated.
-        boolean open = deployment.launcher().ifOpen(() -> {
+        boolean open = deployment.internal().launcher().ifOpen(() -> {
             all.addAll(completed(true));
             all.addAll(waiting());
         });
@@ -133,7 +132,7 @@ public final class Journal implements AutoCloseable {
     public List<JournalEntry> waiting() {
         List<JournalEntry> found = new ArrayList<>();
         if (!closed) {
-            deployment.launcher().ifOpen(() -> {
+            deployment.internal().launcher().ifOpen(() -> {
                 for (ClusterNode node : deployment.nodes()) {
                     if (node.isRunning()) {
                         for (JournalRecord exchange :
@@ -179,14 +178,14 @@ public final class Journal implements AutoCloseable {
      * @return this journal
      */
     public Journal showInTimeline() {
-        deployment.checkOpen();
+        deployment.internal().checkOpen();
         log.setListener(this::addToTimeline);
         return this;
     }
 
     /** An instance method, so that the listener keeps this journal from being garbage-collected. */
     private void addToTimeline(JournalRecord exchange) {
-        deployment.launcher().requests().addToTimeline(exchange);
+        deployment.internal().launcher().requests().addToTimeline(exchange);
     }
 
     /**
@@ -197,7 +196,7 @@ public final class Journal implements AutoCloseable {
     public void close() {
         if (!permanent) {
             closed = true;
-            deployment.launcher().requests().stopJournal(log);
+            deployment.internal().launcher().requests().stopJournal(log);
         }
     }
 

@@ -173,7 +173,7 @@ public final class JournalEntry {
 
     /** Returns the cluster time at which the request arrived. */
     public Instant time() {
-        return Instant.ofEpochMilli(deployment.launcher().requests().wallMs(exchange));
+        return Instant.ofEpochMilli(deployment.internal().launcher().requests().wallMs(exchange));
     }
 
     /**

@@ -24,8 +24,9 @@ public final class LinkTraffic {
     }
 
     static List<LinkTraffic> listOf(RedisDeployment deployment) {
-        Map<LinkId, TrafficCounts.Count> counts =
-                deployment.query(deployment.launcher().runtime().network()::traffic);
+        Map<LinkId, TrafficCounts.Count> counts = deployment
+                .internal()
+                .query(deployment.internal().launcher().runtime().network()::traffic);
         return counts.entrySet().stream()
                 .map(entry -> new LinkTraffic(entry.getKey(), entry.getValue()))
                 .sorted(Comparator.comparing((LinkTraffic traffic) -> traffic.link.from())

@@ -47,7 +47,10 @@ public final class LocalClient implements AutoCloseable {
 
     /** Creates a client of one node, or of the whole cluster if {@code fixedNode} is null. */
     LocalClient(RedisDeployment deployment, @Nullable ServerNode fixedNode) {
-        this(deployment, fixedNode, new InProcessConnections(deployment.launcher()));
+        this(
+                deployment,
+                fixedNode,
+                new InProcessConnections(deployment.internal().launcher()));
     }
 
     /** Creates a client that authenticates as an ACL user. */
@@ -56,7 +59,7 @@ public final class LocalClient implements AutoCloseable {
                 deployment,
                 fixedNode,
                 new InProcessConnections(
-                        deployment.launcher(),
+                        deployment.internal().launcher(),
                         new InProcessConnections.Login(
                                 Objects.requireNonNull(user, "user"), Objects.requireNonNull(password, "password"))));
     }
@@ -168,7 +171,7 @@ public final class LocalClient implements AutoCloseable {
         if (cached == null) {
             ServerNode source = fixedNode != null && !(fixedNode instanceof ProxyNode) ? fixedNode : anyMaster();
             cached = new RequestClassifier(
-                    deployment.query(() -> source.managedNode().commands()));
+                    deployment.internal().query(() -> source.managedNode().commands()));
             classifier = cached;
         }
         return cached;

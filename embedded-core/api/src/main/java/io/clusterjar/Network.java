@@ -1,7 +1,6 @@
 package io.clusterjar;
 
 import io.clusterjar.ActiveFault.Kind;
-import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NetworkFaults;
 import io.clusterjar.internal.fault.Targets;
@@ -189,15 +188,16 @@ public final class Network {
 
     /** Heals all network and request faults. Paused and crashed nodes are not affected. */
     public void heal() {
-        deployment.checkOpen();
-        InternalCalls.atSafepoint(deployment.launcher(), deployment.faultRegistry()::healNetwork);
+        deployment.internal().checkOpen();
+        deployment.internal().atSafepoint(deployment.internal().faultRegistry()::healNetwork);
     }
 
     /** Returns the descriptions of the active network faults, oldest first. Empty once the deployment is closed. */
     public List<String> faults() {
         List<String> all = new ArrayList<>();
-        deployment.launcher().ifOpen(() -> {
-            for (FaultRegistry.Entry entry : deployment.faultRegistry().active()) {
+        deployment.internal().launcher().ifOpen(() -> {
+            for (FaultRegistry.Entry entry :
+                    deployment.internal().faultRegistry().active()) {
                 if (entry.target().isNetwork()) {
                     all.add(entry.fault().description());
                 }

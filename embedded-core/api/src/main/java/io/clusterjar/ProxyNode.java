@@ -36,7 +36,8 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      */
     public int port(String pool) {
         Objects.requireNonNull(pool, "pool");
-        Map<String, Address> addresses = deployment().query(() -> twemproxy().poolAddresses());
+        Map<String, Address> addresses =
+                deployment().internal().query(() -> twemproxy().poolAddresses());
         Address address = addresses.get(pool);
         if (address == null) {
             throw new IllegalArgumentException("pool=" + pool + " is not one of " + addresses.keySet());
@@ -50,7 +51,7 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      * @throws IllegalStateException if the proxy is down or is not a twemproxy
      */
     public int statsPort() {
-        return deployment().query(() -> twemproxy().statsAddress().port());
+        return deployment().internal().query(() -> twemproxy().statsAddress().port());
     }
 
     /**
@@ -60,6 +61,7 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      */
     public String stats() {
         return deployment()
+                .internal()
                 .query(() -> managedNode().instance() instanceof PredixyServer predixy
                         ? predixy.info()
                         : twemproxy().stats());
@@ -70,7 +72,7 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      * first pool. The caller must close it.
      */
     public LocalClient client() {
-        deployment().checkOpen();
+        deployment().internal().checkOpen();
         return new LocalClient(deployment(), this);
     }
 

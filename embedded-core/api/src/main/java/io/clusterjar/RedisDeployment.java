@@ -10,11 +10,9 @@ import io.clusterjar.internal.deployment.ManagedService;
 import io.clusterjar.internal.deployment.Resettable;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.FaultInjector;
-import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.findings.Findings;
 import io.clusterjar.internal.launch.ImportedSettings;
-import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.managed.EndpointRecord;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.simulation.plan.FaultSource;
@@ -63,10 +61,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     RedisDeployment(Deployment internal, @Nullable Tls tls) {
         this.internal = internal;
         this.tls = tls;
-        internal.attach(this);
+
         network = new Network(this);
-        timeline = new Timeline(launcher().recorder(), this);
-        journal = launcher().requests().keepsJournal() ? new Journal(this, true) : null;
+        timeline = new Timeline(internal);
+        journal = internal.launcher().requests().keepsJournal() ? new Journal(this, true) : null;
         if (journal != null) {
             Journal kept = journal;
             internal.addResettable(new Resettable() {
@@ -87,10 +85,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     Deployment internal() {
         return internal;
-    }
-
-    Launcher launcher() {
-        return internal.launcher();
     }
 
     ServerNode handle(Server server) {
@@ -164,7 +158,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public ProxyNode proxy(ProxySpec spec) {
         Objects.requireNonNull(spec, "spec");
-        checkOpen();
+        internal.checkOpen();
         return (ProxyNode) handle(internal.callAtSafepoint(() ->
                 internal.serverRegistry().startProxy(spec.namePrefix(), name -> spec.definition(internal, name))));
     }
@@ -227,17 +221,17 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns the ACL user to whom {@link #password()} belongs, or an empty string for the default user. */
     public String username() {
-        return ImportedSettings.username(launcher());
+        return ImportedSettings.username(internal.launcher());
     }
 
     /** Returns each directive of a {@code configFile(..)} that was not applied, as {@code file:line: text (reason)}. */
     public List<String> overriddenDirectives() {
-        return ImportedSettings.overridden(launcher());
+        return ImportedSettings.overridden(internal.launcher());
     }
 
     /** Returns the nodes' initial password, or an empty string if there is none. */
     public String password() {
-        return launcher().password();
+        return internal.launcher().password();
     }
 
     /** Returns true if clients must use TLS (see {@link DeploymentBuilder#tls()}). Always false in virtual time. */
@@ -254,8 +248,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public Tls tls() {
         Tls found = tls;
         if (found == null) {
-            throw new ClusterjarException(
-                    launcher().name() + " has no certificates: call tls() on the builder, and start it in real time");
+            throw new ClusterjarException(internal.launcher().name()
+                    + " has no certificates: call tls() on the builder, and start it in real time");
         }
         return found;
     }
@@ -276,12 +270,12 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * {@link Await#clusterOk} waits for this condition.
      */
     public boolean isClusterOk() {
-        return query(internal.topology()::clusterOk);
+        return internal.query(internal.topology()::clusterOk);
     }
 
     /** Returns true if the condition of {@link Await#converged} holds now. */
     public boolean isConverged() {
-        return query(internal.topology()::converged);
+        return internal.query(internal.topology()::converged);
     }
 
     /**
@@ -289,7 +283,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * with it. {@link Await#replicated} waits for this condition.
      */
     public boolean isReplicated() {
-        return query(internal.topology()::runningAndReplicated);
+        return internal.query(internal.topology()::runningAndReplicated);
     }
 
     /**
@@ -305,7 +299,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public <T extends @Nullable Object> T queryAtomically(Supplier<T> query) {
         Objects.requireNonNull(query, "query");
-        return query(query);
+        return internal.query(query);
     }
 
     /**
@@ -354,7 +348,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public When when(RequestPattern requests) {
         Objects.requireNonNull(requests, "requests");
-        checkOpen();
+        internal.checkOpen();
         internal.requireEmbedded("when(..)");
         requests.requireIn(this);
         return new When(this, requests);
@@ -365,7 +359,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * or the last {@link #reset}. Otherwise it records from now until it is closed.
      */
     public Journal journal() {
-        checkOpen();
+        internal.checkOpen();
         internal.requireEmbedded("journal()");
         return journal != null ? journal : new Journal(this, false);
     }
@@ -378,7 +372,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public ClientView clientView(String name) {
         Objects.requireNonNull(name, "name");
-        checkOpen();
+        internal.checkOpen();
         internal.requireEmbedded("clientView(..)");
         return viewHandle(internal.views().getOrCreate(name));
     }
@@ -389,7 +383,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public List<ClientView> clientViews() {
-        return queryEvenIfClosed(internal.views()::all).stream()
+        return internal.queryEvenIfClosed(internal.views()::all).stream()
                 .map(this::viewHandle)
                 .toList();
     }
@@ -486,7 +480,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * stops.
      */
     public List<String> recentEvents() {
-        return launcher().recorder().lines();
+        return internal.launcher().recorder().lines();
     }
 
     /** Returns the timeline of events since the start or the last {@link #reset}. It remains available after close. */
@@ -513,7 +507,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      */
     public boolean recordsRequests() {
         return !internal.usesRedisServer()
-                && launcher().requests().recordingSwitch().recording() != null;
+                && internal.launcher().requests().recordingSwitch().recording() != null;
     }
 
     /**
@@ -545,10 +539,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         DataExport.write(internal, file);
     }
 
-    FaultRegistry faultRegistry() {
-        return internal.faultRegistry();
-    }
-
     /**
      * Restores the initial state, typically within milliseconds. All faults are healed and all nodes run with their
      * initial addresses, roles, slots and parameters. Recorded events are deleted, and the keys are replaced by the
@@ -577,11 +567,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public boolean isClosed() {
-        return launcher().isClosed();
-    }
-
-    void checkOpen() {
-        internal.checkOpen();
+        return internal.isClosed();
     }
 
     /** Returns the engine that runs the nodes. */
@@ -597,20 +583,6 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * Runs a query while all nodes are suspended.
-     *
-     * @throws IllegalStateException if the deployment is closed
-     */
-    <T extends @Nullable Object> T query(Supplier<T> query) {
-        return internal.query(query);
-    }
-
-    /** Like {@link #query}, but reads the final state if the deployment is closed. */
-    <T extends @Nullable Object> T queryEvenIfClosed(Supplier<T> query) {
-        return launcher().query(query);
-    }
-
-    /**
      * Stops all nodes, releases their ports and threads, and discards in-memory files. Threads that are waiting for a
      * node get an {@link IllegalStateException}. This method is idempotent, and concurrent calls all return after the
      * shutdown is complete.
@@ -620,7 +592,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     @Override
     public void close() {
         try {
-            InternalCalls.run(launcher()::close);
+            InternalCalls.run(internal.launcher()::close);
         } finally {
             if (tls != null) {
                 tls.delete();

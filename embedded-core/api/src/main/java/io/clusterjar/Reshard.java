@@ -141,7 +141,7 @@ public final class Reshard {
             }
             return slots;
         }
-        return cluster.query(() -> {
+        return cluster.internal().query(() -> {
             List<SlotSet> owned = new ArrayList<>();
             for (ClusterNode source : sources.isEmpty() ? cluster.masters() : sources) {
                 if (source != target) {

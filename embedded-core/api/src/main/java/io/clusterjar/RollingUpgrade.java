@@ -30,7 +30,7 @@ public final class RollingUpgrade implements AutoCloseable {
         this.cluster = cluster;
         this.version = version;
         operator = new UpgradeOperator(cluster.internal(), version);
-        resetsAtStart = cluster.launcher().resets();
+        resetsAtStart = cluster.internal().launcher().resets();
     }
 
     static RollingUpgrade start(EmbeddedCluster cluster, ServerVersion version, UpgradeStep first) {
@@ -54,8 +54,8 @@ public final class RollingUpgrade implements AutoCloseable {
     public boolean isActive() {
         return !complete
                 && cluster.latestUpgrade == this
-                && !cluster.launcher().isClosed()
-                && cluster.launcher().resets() == resetsAtStart;
+                && !cluster.isClosed()
+                && cluster.internal().launcher().resets() == resetsAtStart;
     }
 
     /**

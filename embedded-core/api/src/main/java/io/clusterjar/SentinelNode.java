@@ -102,7 +102,7 @@ public final class SentinelNode extends ServerNode {
 
     /** Returns a new in-process client of this sentinel. The caller must close it. */
     public LocalClient client() {
-        deployment().checkOpen();
+        deployment().internal().checkOpen();
         return new LocalClient(deployment(), this);
     }
 }

@@ -58,7 +58,7 @@ public final class StableEndpoint {
      */
     public String addressIn(ClientView view) {
         String client = deployment.endpointName(Objects.requireNonNull(view, "view"));
-        deployment.checkOpen();
+        deployment.internal().checkOpen();
         return deployment
                 .internal()
                 .callAtSafepoint(() -> record.floating().addressFor(client))
@@ -70,7 +70,7 @@ public final class StableEndpoint {
      * which may be down. The list omits an address that no node has any longer.
      */
     public List<ClusterNode> nodes() {
-        return deployment.queryEvenIfClosed(() -> record.floating().targets().stream()
+        return deployment.internal().queryEvenIfClosed(() -> record.floating().targets().stream()
                 .map(deployment.internal().serverRegistry()::nodeAt)
                 .flatMap(Optional::stream)
                 .map(deployment::nodeHandle)

@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.TimelineReports;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.report.ClientEvents;
 import io.clusterjar.internal.settings.BuildDirectory;
 import io.clusterjar.internal.timeline.AsciiTimeline;
@@ -45,11 +46,11 @@ public final class Timeline {
     public static final String NOWHERE = TimelineReports.NOWHERE;
 
     private final TimelineRecorder recorder;
-    private final RedisDeployment deployment;
+    private final Deployment deployment;
 
-    Timeline(TimelineRecorder recorder, RedisDeployment deployment) {
+    Timeline(Deployment deployment) {
         this.deployment = deployment;
-        this.recorder = recorder;
+        this.recorder = deployment.launcher().recorder();
     }
 
     /**
@@ -267,8 +268,8 @@ public final class Timeline {
         return TimelineReports.write(recording(), base);
     }
 
-    Recording recording() {
-        return ClientEvents.recordingOf(deployment.internal());
+    private Recording recording() {
+        return ClientEvents.recordingOf(deployment);
     }
 
     /**

@@ -24,7 +24,7 @@ public final class WriteCounts {
 
     static List<WriteCounts> listOf(RedisDeployment deployment) {
         RequestRecording recording = Findings.requireRecording(deployment.internal(), "writeCounts()");
-        return deployment.queryEvenIfClosed(recording::writeTallies).entrySet().stream()
+        return deployment.internal().queryEvenIfClosed(recording::writeTallies).entrySet().stream()
                 .map(entry -> new WriteCounts(entry.getKey(), entry.getValue()))
                 .toList();
     }

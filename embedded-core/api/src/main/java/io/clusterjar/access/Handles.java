@@ -3,6 +3,7 @@ package io.clusterjar.access;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
+import io.clusterjar.Timeline;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import java.lang.invoke.MethodHandles;
@@ -15,11 +16,17 @@ import java.lang.invoke.VarHandle;
 public final class Handles {
     private static final VarHandle DEPLOYMENT = field(RedisDeployment.class, "internal", Deployment.class);
     private static final VarHandle SERVER = field(ServerNode.class, "server", Server.class);
+    private static final VarHandle TIMELINE = field(Timeline.class, "deployment", Deployment.class);
 
     private Handles() {}
 
     public static Deployment deployment(RedisDeployment handle) {
         return (Deployment) DEPLOYMENT.get(handle);
+    }
+
+    /** Returns the deployment whose events a timeline shows. */
+    public static Deployment deployment(Timeline handle) {
+        return (Deployment) TIMELINE.get(handle);
     }
 
     public static Server server(ServerNode handle) {

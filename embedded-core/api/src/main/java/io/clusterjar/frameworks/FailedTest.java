@@ -4,9 +4,9 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
 import io.clusterjar.access.Handles;
-import io.clusterjar.internal.Internals;
 import io.clusterjar.internal.TimelineReports;
 import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.report.ClientEvents;
 import io.clusterjar.internal.report.DeploymentSummary;
 import io.clusterjar.internal.report.FindingSections;
 import io.clusterjar.internal.report.InlineState;
@@ -169,7 +169,8 @@ public record FailedTest(@Nullable Class<?> type, String name, String file, Stri
             Path base = (directory.isBlank() ? defaultDirectory() : Path.of(directory.strip()))
                     .resolve(type == null ? "tests" : type.getName())
                     .resolve(sanitise(file));
-            Path page = TimelineReports.write(Internals.recording(timeline).withFailure(details), base);
+            Path page = TimelineReports.write(
+                    ClientEvents.recordingOf(Handles.deployment(timeline)).withFailure(details), base);
             return List.of("Full timeline: " + page.toAbsolutePath());
         } catch (UncheckedIOException | InvalidPathException e) {
             return List.of("Cannot write the timeline to " + (directory.isBlank() ? defaultDirectory() : directory)

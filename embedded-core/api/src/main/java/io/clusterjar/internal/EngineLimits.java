@@ -2,18 +2,11 @@ package io.clusterjar.internal;
 
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeEngine;
-import io.clusterjar.RedisDeployment;
-import io.clusterjar.access.Handles;
 import io.clusterjar.internal.process.ExternalServerException;
 
 /** Rejects operations that a {@link NodeEngine} does not support. */
 public final class EngineLimits {
     private EngineLimits() {}
-
-    /** Throws unless the nodes are embedded. */
-    public static void requireEmbedded(RedisDeployment deployment, String feature) {
-        Handles.deployment(deployment).requireEmbedded(feature);
-    }
 
     /** Reports a feature that requires embedded nodes. */
     public static EngineLimitException embeddedOnly(String feature, NodeEngine actual) {

@@ -42,15 +42,6 @@ public final class InternalCalls {
                 : new ClusterjarException(message, failure);
     }
 
-    /** Creates the public exception for a deployment in the wrong state. */
-    public static ClusterjarException failure(String message, @Nullable Throwable cause) {
-        return new ClusterjarException(message, cause);
-    }
-
-    public static ClusterjarException failure(String message) {
-        return failure(message, null);
-    }
-
     /** Runs an action while all nodes are suspended. */
     public static void atSafepoint(Launcher launcher, Runnable action) {
         run(() -> launcher.atSafepoint(action));

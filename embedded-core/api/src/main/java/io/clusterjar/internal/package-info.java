@@ -1,4 +1,4 @@
-/** The bridge between the API and its implementation. {@link io.clusterjar.internal.Internals} returns the objects behind API handles, and {@link io.clusterjar.internal.InternalCalls} translates internal exceptions to public ones. */
+/** The implementation below the API's handles. It shares the API's values and exceptions, but names no handle. */
 @NullMarked
 package io.clusterjar.internal;
 

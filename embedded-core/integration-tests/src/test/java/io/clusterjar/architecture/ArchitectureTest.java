@@ -73,12 +73,8 @@ class ArchitectureTest {
             not(API_LAYER.or(PLATFORM).or(resideInAPackage(ROOT + ".frameworks..")));
 
     /** The types in exported packages that are not public, each with the reason why it cannot move. */
-    private static final Map<String, String> HIDDEN_TYPES = Map.of(
-            "DefaultMessageFault", "Implements a sealed interface",
-            "InternalAccess", "Gives Internals access to package-private members");
-
-    /** The packages that still depend on handles. */
-    private static final DescribedPredicate<JavaClass> UNCONVERTED = resideInAnyPackage(INTERNAL);
+    private static final Map<String, String> HIDDEN_TYPES =
+            Map.of("DefaultMessageFault", "Implements a sealed interface");
 
     /** For the lua module, this means that it knows nothing of Redis. */
     @Test
@@ -101,7 +97,7 @@ class ArchitectureTest {
         slices().matching("io.(**)").should().beFreeOfCycles().check(CLASSES.that(CoreClasses.inModule(module)));
     }
 
-    /** API types and their implementations refer to each other, so the exported packages are checked on their own. */
+    /** Internal code shares the values of the exported packages, so those packages are checked on their own. */
     @Test
     void shouldHaveNoCyclesBetweenExportedSubpackages() {
         slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(CLASSES.that(EXPORTED));
@@ -128,7 +124,7 @@ class ArchitectureTest {
                 .contains("RedisDeployment", "Await", "Endpoint", "Scene", "Handles")
                 .doesNotContain("Fault", "SlotRange");
         noClasses()
-                .that(resideInAPackage(INTERNAL + "..").and(not(UNCONVERTED)))
+                .that(resideInAPackage(INTERNAL + ".."))
                 .should()
                 .dependOnClassesThat(DescribedPredicate.describe("are handles", handles::contains))
                 .check(CLASSES);
@@ -138,7 +134,6 @@ class ArchitectureTest {
     @Test
     void shouldNotTestForTheKindOfDeployment() {
         assertThat(CLASSES.stream()
-                        .filter(not(UNCONVERTED))
                         .filter(type -> !type.isEquivalentTo(Scene.class)) // its typed accessors are checked casts
                         .flatMap(type -> type.getInstanceofChecks().stream())
                         .filter(check -> check.getRawType().isAssignableTo(RedisDeployment.class)

@@ -21,7 +21,6 @@ import io.clusterjar.internal.timeline.EventKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -47,21 +46,6 @@ public final class Deployment {
     private final DeploymentTopology topology;
     private final List<HeldMigration> heldMigrations = new CopyOnWriteArrayList<>();
     private volatile @Nullable ControlPlane controlPlane;
-
-    // Until the report package takes a Deployment.
-    private volatile @Nullable Object handle;
-
-    public void attach(Object newHandle) {
-        handle = newHandle;
-    }
-
-    public Object handle() {
-        return Objects.requireNonNull(handle);
-    }
-
-    public ChaosController chaos() {
-        return chaos;
-    }
 
     public Deployment(Launcher launcher, Function<Deployment, DeploymentTopology> topologyOf) {
         this.launcher = launcher;
@@ -107,6 +91,10 @@ public final class Deployment {
 
     public ClientViews views() {
         return views;
+    }
+
+    public ChaosController chaos() {
+        return chaos;
     }
 
     public ClusterClock clock() {

@@ -21,11 +21,11 @@ public final class LoadingHolds {
     /** Includes removed nodes, which a reset may restore. */
     private final List<Server> held = new ArrayList<>();
 
-    LoadingHolds(Deployment deployment, Launcher launcher, FaultRegistry faults, NodeController controller) {
+    LoadingHolds(Deployment deployment) {
         this.deployment = deployment;
-        this.launcher = launcher;
-        this.faults = faults;
-        this.controller = controller;
+        this.launcher = deployment.launcher();
+        this.faults = deployment.faultRegistry();
+        this.controller = deployment.nodeController();
     }
 
     /** Starts and holds a load, and waits until the node is loading. A failure leaves no hold. */

@@ -42,7 +42,7 @@ public final class NodeController implements Resettable {
     public Relocations relocations() {
         return launcher.query(() -> {
             if (relocations == null) {
-                relocations = new Relocations(deployment, launcher, faults, this);
+                relocations = new Relocations(deployment);
             }
             return relocations;
         });
@@ -51,7 +51,7 @@ public final class NodeController implements Resettable {
     public LoadingHolds loadingHolds() {
         return launcher.query(() -> {
             if (loadingHolds == null) {
-                loadingHolds = new LoadingHolds(deployment, launcher, faults, this);
+                loadingHolds = new LoadingHolds(deployment);
             }
             return loadingHolds;
         });

@@ -37,11 +37,11 @@ public final class Relocations {
     /** The original address of each node that is not at it. Includes removed nodes, which a reset may restore. */
     private final Map<Server, Address> originals = new LinkedHashMap<>();
 
-    Relocations(Deployment deployment, Launcher launcher, FaultRegistry faults, NodeController controller) {
+    Relocations(Deployment deployment) {
         this.deployment = deployment;
-        this.launcher = launcher;
-        this.faults = faults;
-        this.controller = controller;
+        this.launcher = deployment.launcher();
+        this.faults = deployment.faultRegistry();
+        this.controller = deployment.nodeController();
         vacated = new VacatedAddresses(launcher.runtime());
     }
 

@@ -1,4 +1,7 @@
-/** The implementation of the API handles: node operations, clocks, client views, waits and the state report. It uses the public API types and {@link io.clusterjar.internal.launch.Launcher}. */
+/**
+ * The running deployment to which the API's handles delegate: its servers, topology, waits, clocks and reset. Start at
+ * {@link io.clusterjar.internal.deployment.Deployment}.
+ */
 @NullMarked
 package io.clusterjar.internal.deployment;
 

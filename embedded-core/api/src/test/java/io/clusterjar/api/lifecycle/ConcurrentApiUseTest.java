@@ -13,7 +13,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.HeldMessages;
 import io.clusterjar.LocalClient;
 import io.clusterjar.NodeState;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -119,12 +119,14 @@ class ConcurrentApiUseTest {
             try {
                 CALLS.get(random.nextInt(CALLS.size())).make(cluster, random);
             } catch (ClusterjarException e) {
-                rejections += Internals.launcher(cluster).isClosed() ? 1 : 0; // Expected: closed, down or unassigned.
+                rejections += Handles.deployment(cluster).launcher().isClosed()
+                        ? 1
+                        : 0; // Expected: closed, down or unassigned.
             } catch (RuntimeException | Error e) {
                 failures.add(e);
                 return;
             }
-            if (Internals.launcher(cluster).isClosed()) {
+            if (Handles.deployment(cluster).launcher().isClosed()) {
                 rejections++;
             }
         }
@@ -222,7 +224,7 @@ class ConcurrentApiUseTest {
             (cluster, random) -> await(cluster, random).until("nothing hangs", () -> {
                 cluster.describe();
                 cluster.faults();
-                return Internals.launcher(cluster).isClosed();
+                return Handles.deployment(cluster).launcher().isClosed();
             }),
             (cluster, random) -> {
                 Fault cut = cluster.network().isolate(node(cluster, random));

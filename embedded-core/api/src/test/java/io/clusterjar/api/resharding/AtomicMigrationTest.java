@@ -12,7 +12,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
 import io.clusterjar.ReshardProgress;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.internal.Internals;
+import io.clusterjar.access.Handles;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -85,9 +85,11 @@ class AtomicMigrationTest {
 
     /** Returns the number of keys that a node stores, including hidden ones. */
     private static int stored(ClusterNode node) {
-        return node.deployment()
-                .queryAtomically(() ->
-                        Internals.managedNode(node).redisNode().inspector().countKeysInSlot(SLOT));
+        return node.deployment().queryAtomically(() -> Handles.server(node)
+                .managedNode()
+                .redisNode()
+                .inspector()
+                .countKeysInSlot(SLOT));
     }
 
     private void awaitKeysOnlyInShardOf(ClusterNode master, int count) {
