@@ -15,7 +15,7 @@ public final class AwaitTimeoutException extends ClusterjarException {
      *
      * @since 0.2.0
      */
-    public AwaitTimeoutException(String message) {
+    public AwaitTimeoutException(@Nullable String message) {
         super(message);
     }
 
@@ -24,7 +24,7 @@ public final class AwaitTimeoutException extends ClusterjarException {
      *
      * @since 0.2.0
      */
-    public AwaitTimeoutException(String message, @Nullable Throwable cause) {
+    public AwaitTimeoutException(@Nullable String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

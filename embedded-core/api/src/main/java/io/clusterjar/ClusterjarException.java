@@ -25,12 +25,12 @@ public class ClusterjarException extends IllegalStateException {
     private volatile @Nullable String replacedMessage;
 
     /** Creates an exception with a message. */
-    public ClusterjarException(String message) {
+    public ClusterjarException(@Nullable String message) {
         this(message, null);
     }
 
     /** Creates an exception with a message and an optional cause. */
-    public ClusterjarException(String message, @Nullable Throwable cause) {
+    public ClusterjarException(@Nullable String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 

@@ -1,5 +1,7 @@
 package io.clusterjar;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Thrown if the deployment is closed, or is closed while a call waits for its nodes.
  *
@@ -13,7 +15,7 @@ public final class DeploymentClosedException extends ClusterjarException {
      *
      * @since 0.2.0
      */
-    public DeploymentClosedException(String message) {
+    public DeploymentClosedException(@Nullable String message) {
         super(message);
     }
 }

@@ -1,5 +1,7 @@
 package io.clusterjar;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Thrown if the {@link NodeEngine} does not support an operation. The message names an engine that does. The JUnit
  * extensions report the test as aborted instead of failed.
@@ -14,7 +16,7 @@ public final class EngineLimitException extends ClusterjarException {
      *
      * @since 0.2.0
      */
-    public EngineLimitException(String message) {
+    public EngineLimitException(@Nullable String message) {
         super(message);
     }
 }

@@ -16,7 +16,7 @@ public final class StartFailedException extends ClusterjarException {
      *
      * @since 0.2.0
      */
-    public StartFailedException(String message, @Nullable Throwable cause) {
+    public StartFailedException(@Nullable String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }
