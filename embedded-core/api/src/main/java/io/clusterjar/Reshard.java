@@ -145,7 +145,7 @@ public final class Reshard {
             List<SlotSet> owned = new ArrayList<>();
             for (ClusterNode source : sources.isEmpty() ? cluster.masters() : sources) {
                 if (source != target) {
-                    owned.add(source.managedNode().redisNode().ownSlots());
+                    owned.add(source.managedNode().redisNode().view().ownSlots());
                 }
             }
             return SlotBalancer.select(owned, count);

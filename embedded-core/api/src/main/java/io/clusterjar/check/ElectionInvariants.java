@@ -36,7 +36,7 @@ final class ElectionInvariants {
             if (liveNode == null) {
                 return;
             }
-            String id = liveNode.node().id();
+            String id = liveNode.node().view().id();
             String previous = votes.put(new Ballot(id, epoch), candidateId);
             if (previous != null) {
                 throw new InvariantViolation(
@@ -53,7 +53,7 @@ final class ElectionInvariants {
                 return;
             }
             for (LiveNode liveNode : LiveNode.of(scene)) {
-                Long voted = lastVoteEpochs.get(liveNode.node().id());
+                Long voted = lastVoteEpochs.get(liveNode.node().view().id());
                 long lastVoteEpoch = liveNode.node().inspector().lastVoteEpoch();
                 if (voted != null && lastVoteEpoch < voted) {
                     throw new InvariantViolation(
@@ -94,7 +94,7 @@ final class ElectionInvariants {
             if (winner == null) {
                 return;
             }
-            Address master = winner.node().master();
+            Address master = winner.node().view().master();
             Map<String, @Nullable Address> previous = winners.computeIfAbsent(epoch, key -> new LinkedHashMap<>());
             int shards = winner.node().inspector().slotOwners();
             boolean moreVotersThanShards = voters.getOrDefault(epoch, Set.of()).size() > shards;
@@ -129,12 +129,13 @@ final class ElectionInvariants {
             if (liveNode == null) {
                 return;
             }
-            if (!liveNode.node().isMaster() || liveNode.node().ownSlots().isEmpty()) {
+            if (!liveNode.node().view().isMaster()
+                    || liveNode.node().view().ownSlots().isEmpty()) {
                 throw new InvariantViolation(
                         NAME, voter + " voted in epoch " + epoch + ", but is not a master that owns slots");
             }
             voters.computeIfAbsent(new Ballot(candidateId, epoch), key -> new LinkedHashSet<>())
-                    .add(liveNode.node().id());
+                    .add(liveNode.node().view().id());
         }
 
         @Override
@@ -144,7 +145,7 @@ final class ElectionInvariants {
                 return;
             }
             int owners = winner.node().inspector().slotOwners();
-            int granted = countVotes(winner.node().id(), epoch);
+            int granted = countVotes(winner.node().view().id(), epoch);
             int quorum = owners / 2 + 1;
             if (Math.min(granted, votes) < quorum) {
                 throw new InvariantViolation(
@@ -199,7 +200,7 @@ final class ElectionInvariants {
                 throw new InvariantViolation(
                         NAME,
                         node + " started an election in epoch " + epoch + " at offset "
-                                + candidate.node().offset() + " with rank " + rank + ", but knows of "
+                                + candidate.node().view().offset() + " with rank " + rank + ", but knows of "
                                 + inspector.siblingsAhead()
                                 + " replicas with a higher offset");
             }

@@ -59,7 +59,7 @@ record LiveNode(String name, RedisNode node, NodeInspector inspector, boolean is
     /** Returns the name of the node with an ID, or an ID prefix if that node is down. */
     static String nameOf(Scene scene, String id) {
         return of(scene).stream()
-                .filter(liveNode -> liveNode.node().id().equals(id))
+                .filter(liveNode -> liveNode.node().view().id().equals(id))
                 .findFirst()
                 .map(LiveNode::name)
                 .orElseGet(() -> "(" + id.substring(0, Math.min(SHORT_ID_CHARS, id.length())) + ")");

@@ -47,33 +47,37 @@ final class OwnershipInvariants {
             snapshots = new LinkedHashMap<>();
             for (LiveNode liveNode : all) {
                 RedisNode node = liveNode.node();
-                Snapshot now = new Snapshot(node.slotGeneration(), node.isMaster() ? node.configEpoch() : -1);
+                Snapshot now = new Snapshot(
+                        node.view().slotGeneration(),
+                        node.view().isMaster() ? node.view().configEpoch() : -1);
                 snapshots.put(node, now);
-                if (!now.equals(before.get(node)) && node.isMaster()) {
+                if (!now.equals(before.get(node)) && node.view().isMaster()) {
                     claim(liveNode.name(), node);
                 }
             }
         }
 
         private void claim(String name, RedisNode node) {
-            if (node.inspector().bumpedEpoch() == node.configEpoch()) {
-                bumpedEpochs.add(node.configEpoch());
+            if (node.inspector().bumpedEpoch() == node.view().configEpoch()) {
+                bumpedEpochs.add(node.view().configEpoch());
             }
-            if (bumpedEpochs.contains(node.configEpoch())) {
+            if (bumpedEpochs.contains(node.view().configEpoch())) {
                 return;
             }
-            SlotSet own = node.ownSlots();
-            Map<String, SlotSet> claimants = claims.computeIfAbsent(node.configEpoch(), epoch -> new LinkedHashMap<>());
+            SlotSet own = node.view().ownSlots();
+            Map<String, SlotSet> claimants =
+                    claims.computeIfAbsent(node.view().configEpoch(), epoch -> new LinkedHashMap<>());
             for (Map.Entry<String, SlotSet> other : claimants.entrySet()) {
-                int shared = other.getKey().equals(node.id()) ? -1 : firstShared(own, other.getValue());
+                int shared = other.getKey().equals(node.view().id()) ? -1 : firstShared(own, other.getValue());
                 if (shared >= 0) {
                     throw new InvariantViolation(
                             NAME,
-                            "slot " + shared + " is claimed with epoch " + node.configEpoch() + " by " + name
-                                    + " and by " + LiveNode.nameOf(scene, other.getKey()));
+                            "slot " + shared + " is claimed with epoch "
+                                    + node.view().configEpoch() + " by " + name + " and by "
+                                    + LiveNode.nameOf(scene, other.getKey()));
                 }
             }
-            claimants.computeIfAbsent(node.id(), id -> new SlotSet()).addAll(own);
+            claimants.computeIfAbsent(node.view().id(), id -> new SlotSet()).addAll(own);
         }
 
         private int firstShared(SlotSet a, SlotSet b) {
@@ -109,15 +113,19 @@ final class OwnershipInvariants {
             currentEpochs = new LinkedHashMap<>();
             for (LiveNode liveNode : LiveNode.of(scene)) {
                 RedisNode node = liveNode.node();
-                Incarnation incarnation = new Incarnation(node, node.id());
-                currentEpochs.put(incarnation, node.currentEpoch());
-                requireMonotonic(liveNode, "currentEpoch", before.get(incarnation), node.currentEpoch());
-                if (node.isMaster()) {
+                Incarnation incarnation = new Incarnation(node, node.view().id());
+                currentEpochs.put(incarnation, node.view().currentEpoch());
+                requireMonotonic(
+                        liveNode,
+                        "currentEpoch",
+                        before.get(incarnation),
+                        node.view().currentEpoch());
+                if (node.view().isMaster()) {
                     requireMonotonic(
                             liveNode,
                             "configEpoch",
-                            configEpochs.put(node.id(), node.configEpoch()),
-                            node.configEpoch());
+                            configEpochs.put(node.view().id(), node.view().configEpoch()),
+                            node.view().configEpoch());
                 }
             }
         }
@@ -144,7 +152,7 @@ final class OwnershipInvariants {
         public void onChange() {
             for (LiveNode liveNode : LiveNode.of(scene)) {
                 NodeInspector inspector = liveNode.node().inspector();
-                if (!liveNode.node().isMaster() || !inspector.clusterOk()) {
+                if (!liveNode.node().view().isMaster() || !inspector.clusterOk()) {
                     continue;
                 }
                 int owners = inspector.slotOwners();
@@ -181,14 +189,16 @@ final class OwnershipInvariants {
                             NAME, liveNode.name() + " and " + first.name() + " disagree about slot ownership");
                 }
                 first = first == null ? liveNode : first;
-                boolean claims = node.isMaster()
+                boolean claims = node.view().isMaster()
                         && LiveNode.deploymentOf(scene).topology().isCluster();
-                String other = claims ? epochs.put(node.configEpoch(), liveNode.name()) : null;
+                String other = claims ? epochs.put(node.view().configEpoch(), liveNode.name()) : null;
                 if (other != null) {
                     throw new InvariantViolation(
-                            NAME, other + " and " + liveNode.name() + " both have epoch " + node.configEpoch());
+                            NAME,
+                            other + " and " + liveNode.name() + " both have epoch "
+                                    + node.view().configEpoch());
                 }
-                LiveNode master = LiveNode.findByAddress(all, node.master());
+                LiveNode master = LiveNode.findByAddress(all, node.view().master());
                 if (master != null
                         && !Objects.equals(
                                 node.inspector().fingerprint(),

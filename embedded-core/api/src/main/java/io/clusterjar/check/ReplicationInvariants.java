@@ -45,8 +45,8 @@ final class ReplicationInvariants {
         private void compareAll(long periodMs) {
             List<LiveNode> all = liveNodes.get();
             for (LiveNode replica : all) {
-                LiveNode master = replica.node().masterLinkUp()
-                        ? LiveNode.findByAddress(all, replica.node().master())
+                LiveNode master = replica.node().view().masterLinkUp()
+                        ? LiveNode.findByAddress(all, replica.node().view().master())
                         : null;
                 if (master != null
                         && master.node().replicationId().equals(replica.node().replicationId())) {
@@ -56,8 +56,8 @@ final class ReplicationInvariants {
         }
 
         private void compare(LiveNode replica, LiveNode master, long periodMs) {
-            long replicaOffset = replica.node().offset();
-            long masterOffset = master.node().offset();
+            long replicaOffset = replica.node().view().offset();
+            long masterOffset = master.node().view().offset();
             if (replicaOffset > masterOffset) {
                 throw new InvariantViolation(
                         NAME,
@@ -104,7 +104,7 @@ final class ReplicationInvariants {
             }
             for (int i = 0; i < expired.length; i++) {
                 LiveNode liveNode = nodes.get(i);
-                long now = liveNode.node().isMaster()
+                long now = liveNode.node().view().isMaster()
                         ? NOT_A_REPLICA
                         : liveNode.inspector().expiredKeys();
                 if (expired[i] != NOT_A_REPLICA && now > expired[i]) {

@@ -31,7 +31,6 @@ class SourceFileLengthTest {
             Map.entry("ReplicaRole.java", "One state machine: the connections of a replica to its master"),
             Map.entry("MasterLink.java", "One state machine: from the handshake to the command stream"),
             Map.entry("SocketStream.java", "One stream, with its socket side and its virtual network side"),
-            Map.entry("RedisNode.java", "Composition root of a node, and its status queries"),
             Map.entry("Dispatcher.java", "The path from a request to its outcome, for all callers"),
             Map.entry("BlockedClients.java", "One registry of blocked clients and their wake-up conditions"),
             Map.entry("ListValue.java", "One data structure: a linked list of listpacks"),

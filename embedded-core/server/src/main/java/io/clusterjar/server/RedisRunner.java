@@ -92,7 +92,7 @@ final class RedisRunner extends ServerRunner {
         log.notice("Running mode=" + (cluster ? "cluster" : "standalone") + ", port=" + address.port() + ".");
         if (cluster) {
             log.notice((hasNodesFile ? "Node configuration loaded, I'm " : "No cluster configuration found, I'm ")
-                    + redisNode.id());
+                    + redisNode.view().id());
         }
         log.notice("Server initialized");
         String master = config.text(ConfigKey.REPLICAOF);
@@ -106,7 +106,7 @@ final class RedisRunner extends ServerRunner {
     private void updateRole() {
         RedisNode redisNode = node;
         if (redisNode != null) {
-            log.setRole(redisNode.isMaster() ? 'M' : 'S');
+            log.setRole(redisNode.view().isMaster() ? 'M' : 'S');
         }
     }
 

@@ -147,10 +147,10 @@ final class FixtureLoader implements DataLoader {
 
     private boolean replicates(RedisNode node, ManagedNode master) {
         if (!config.flag(ConfigKey.CLUSTER_ENABLED)) {
-            return master.isAt(node.master());
+            return master.isAt(node.view().master());
         }
         KnownNode known = node.cluster().state().myself().master();
-        return known != null && known.id().equals(master.redisNode().id());
+        return known != null && known.id().equals(master.redisNode().view().id());
     }
 
     private void commit(ManagedNode node, DataImport data) {

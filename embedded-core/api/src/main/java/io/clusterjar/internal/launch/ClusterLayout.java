@@ -33,7 +33,7 @@ public record ClusterLayout(int masters, int replicasPerMaster, boolean joined) 
         }
         List<ClusterPlan.Member> members = new ArrayList<>(managedNodes.size());
         for (ManagedNode managedNode : managedNodes) {
-            members.add(managedNode.redisNode().planMember(replicasPerMaster > 0));
+            members.add(managedNode.redisNode().view().planMember(replicasPerMaster > 0));
         }
         ClusterPlan plan = new ClusterPlan(members, masters);
         for (int i = 0; i < managedNodes.size(); i++) {
@@ -59,12 +59,12 @@ public record ClusterLayout(int masters, int replicasPerMaster, boolean joined) 
         }
         MembershipChanges.addNode(
                 added.redisNode().cluster(),
-                added.redisNode().planMember(false),
+                added.redisNode().view().planMember(false),
                 nodes.stream().map(RedisNode::cluster).toList(),
                 nodes.stream()
-                        .map(node -> node.planMember(master != null && node == master.redisNode()))
+                        .map(node -> node.view().planMember(master != null && node == master.redisNode()))
                         .toList(),
-                master == null ? null : master.redisNode().planMember(true));
+                master == null ? null : master.redisNode().view().planMember(true));
         if (master != null) {
             master.redisNode().expectReplica();
         }
@@ -117,13 +117,13 @@ public record ClusterLayout(int masters, int replicasPerMaster, boolean joined) 
     @Override
     public boolean restore(List<ManagedNode> managedNodes, DeploymentRecord previous) {
         boolean hasReplicas = managedNodes.stream()
-                .anyMatch(managedNode -> !managedNode.redisNode().isMaster());
+                .anyMatch(managedNode -> !managedNode.redisNode().view().isMaster());
         ClusterRestart reunion = new ClusterRestart(
                 managedNodes.stream()
                         .map(managedNode -> managedNode.redisNode().cluster())
                         .toList(),
                 managedNodes.stream()
-                        .map(managedNode -> managedNode.redisNode().planMember(hasReplicas))
+                        .map(managedNode -> managedNode.redisNode().view().planMember(hasReplicas))
                         .toList());
         int persisted = reunion.savedClusterSize();
         if (persisted == 0) {

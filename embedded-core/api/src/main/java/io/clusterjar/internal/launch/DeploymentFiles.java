@@ -157,7 +157,7 @@ final class DeploymentFiles {
         @Override
         public void recordChanges() {
             inner.recordChanges();
-            if (!Objects.equals(node.master(), master) || node.isDemotedForFailover() != demoted) {
+            if (!Objects.equals(node.view().master(), master) || node.view().isDemotedForFailover() != demoted) {
                 save();
             }
         }
@@ -169,8 +169,8 @@ final class DeploymentFiles {
         }
 
         private void save() {
-            master = node.master();
-            demoted = node.isDemotedForFailover();
+            master = node.view().master();
+            demoted = node.view().isDemotedForFailover();
             String savedAddress =
                     layout.persistsAddresses() ? managedNode.address().toString() : "";
             saveRole(managedNode, new SavedRole(nameOf(master), demoted, false, savedAddress));

@@ -52,7 +52,7 @@ public final class LinkVerifier {
             if (node.kind() == NodeDefinition.Kind.SENTINEL) {
                 verifySentinel(node, nodes);
             } else if (node.kind() == NodeDefinition.Kind.REDIS) {
-                find(nodes, node.redisNode().master()).ifPresent(master -> verifyReplica(node, master));
+                find(nodes, node.redisNode().view().master()).ifPresent(master -> verifyReplica(node, master));
             } else if (node.kind() == NodeDefinition.Kind.PROCESS) {
                 find(nodes, node.status().masterAddress().orElse(null))
                         .ifPresent(master -> verifyProcess(node, master));

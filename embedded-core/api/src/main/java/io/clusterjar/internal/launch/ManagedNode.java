@@ -159,7 +159,7 @@ public final class ManagedNode {
     /** Returns the address under which this node knows {@code peer}, which may have moved since. */
     public Address addressOf(ManagedNode peer) {
         Address known = peer.addresses.hasMoved() && redisInstance instanceof RedisNode embedded
-                ? embedded.addressOfPeer(peer.status().id())
+                ? embedded.view().addressOfPeer(peer.status().id())
                 : null;
         return known == null ? peer.address() : peer.address().withPort(known.port());
     }

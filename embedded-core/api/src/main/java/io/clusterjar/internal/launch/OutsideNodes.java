@@ -53,7 +53,8 @@ public final class OutsideNodes {
                 .filter(peer -> peer.hasFlag(NodeFlag.PFAIL | NodeFlag.FAIL))
                 .count();
         int linked = master.inspector().externalReplicas(0); // a new replica connects before gossip reports its role
-        return master.inspector().externalReplicas(master.offset()) >= Math.max(known.size(), linked) - suspected;
+        return master.inspector().externalReplicas(master.view().offset())
+                >= Math.max(known.size(), linked) - suspected;
     }
 
     private static Stream<Address> foreignMaster(ManagedNode node, List<ManagedNode> nodes) {

@@ -21,7 +21,7 @@ final class RoleTracker implements StateMonitor {
     @Override
     public void recordChanges() {
         inner.recordChanges();
-        Address now = node.master();
+        Address now = node.view().master();
         if (!Objects.equals(now, master)) {
             master = now;
             managedNode.startRole().setMaster(now);
@@ -31,7 +31,7 @@ final class RoleTracker implements StateMonitor {
     @Override
     public void recordState() {
         inner.recordState();
-        master = node.master();
+        master = node.view().master();
         managedNode.startRole().setMaster(master);
     }
 }

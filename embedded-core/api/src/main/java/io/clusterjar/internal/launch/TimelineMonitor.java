@@ -49,10 +49,10 @@ final class TimelineMonitor implements StateMonitor {
             initialized = true;
             linkUp = false;
         }
-        boolean nowMaster = node.isMaster();
-        Address nowMasterAddress = node.master();
-        long nowEpoch = node.configEpoch();
-        if (first || node.slotGeneration() != generation || nowMaster != master) {
+        boolean nowMaster = node.view().isMaster();
+        Address nowMasterAddress = node.view().master();
+        long nowEpoch = node.view().configEpoch();
+        if (first || node.view().slotGeneration() != generation || nowMaster != master) {
             checkSlots(first, nowEpoch);
         }
         if (first || nowMaster != master || !nowMaster && !Objects.equals(nowMasterAddress, masterAddress)) {
@@ -61,22 +61,22 @@ final class TimelineMonitor implements StateMonitor {
             masterAddress = nowMasterAddress;
             recorder.record(EventKind.ROLE, lane, masterLane(), nowMaster ? 1 : 0, nowEpoch, 0);
         }
-        if (first || nowEpoch != configEpoch || node.currentEpoch() != currentEpoch) {
+        if (first || nowEpoch != configEpoch || node.view().currentEpoch() != currentEpoch) {
             configEpoch = nowEpoch;
-            currentEpoch = node.currentEpoch();
+            currentEpoch = node.view().currentEpoch();
             recorder.record(EventKind.EPOCH, lane, null, configEpoch, currentEpoch, 0);
         }
         checkLink(false);
     }
 
     private void checkSlots(boolean first, long epoch) {
-        generation = node.slotGeneration();
-        if (!node.id().equals(id)) {
-            id = node.id();
+        generation = node.view().slotGeneration();
+        if (!node.view().id().equals(id)) {
+            id = node.view().id();
             recorder.setId(lane, id);
         }
-        if (first || !node.ownsExactly(slots)) {
-            slots = node.ownSlots();
+        if (first || !node.view().ownsExactly(slots)) {
+            slots = node.view().ownSlots();
             StringJoiner ranges = new StringJoiner(" ");
             for (SlotSpan range : slots.ranges()) {
                 ranges.add(range.toString());
@@ -87,16 +87,21 @@ final class TimelineMonitor implements StateMonitor {
 
     /** Records link changes. A link that was replaced within one iteration is recorded as down and then up. */
     private void checkLink(boolean replaced) {
-        boolean up = node.masterLinkUp();
-        if (linkUp && (replaced || !up || node.fullSyncs() != fullSyncs)) {
+        boolean up = node.view().masterLinkUp();
+        if (linkUp && (replaced || !up || node.view().fullSyncs() != fullSyncs)) {
             linkUp = false;
-            recorder.record(EventKind.LINK_DOWN, lane, masterLane(), node.offset(), 0, 0);
+            recorder.record(EventKind.LINK_DOWN, lane, masterLane(), node.view().offset(), 0, 0);
         }
         if (up && !linkUp && !replaced) {
             linkUp = true;
             recorder.record(
-                    EventKind.LINK_UP, lane, masterLane(), node.fullSyncs() == fullSyncs ? 0 : 1, node.offset(), 0);
-            fullSyncs = node.fullSyncs();
+                    EventKind.LINK_UP,
+                    lane,
+                    masterLane(),
+                    node.view().fullSyncs() == fullSyncs ? 0 : 1,
+                    node.view().offset(),
+                    0);
+            fullSyncs = node.view().fullSyncs();
         }
     }
 

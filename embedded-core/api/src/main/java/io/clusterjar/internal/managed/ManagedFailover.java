@@ -108,10 +108,10 @@ public final class ManagedFailover {
         ManagedNode master = group.master();
         if (!health.passes(master)) {
             replaceIfDetected();
-        } else if (!master.redisNode().isMaster()) {
+        } else if (!master.redisNode().view().isMaster()) {
             // A client has sent FAILOVER or REPLICAOF. Accept the result, or wait for it.
             group.availableMasters().stream()
-                    .filter(node -> node.isAt(master.redisNode().master()))
+                    .filter(node -> node.isAt(master.redisNode().view().master()))
                     .findFirst()
                     .ifPresentOrElse(this::adopt, this::replaceIfDetected);
         } else {
@@ -158,7 +158,8 @@ public final class ManagedFailover {
         for (ManagedNode node : group.availableReplicas()) {
             RedisNode replica = node.redisNode();
             if (replica.inspector().config().number(ConfigKey.REPLICA_PRIORITY) != 0
-                    && (best == null || replica.offset() > best.redisNode().offset())) {
+                    && (best == null
+                            || replica.view().offset() > best.redisNode().view().offset())) {
                 best = node;
             }
         }
@@ -188,16 +189,17 @@ public final class ManagedFailover {
     private void reconfigureReplicas() {
         ManagedNode master = group.master();
         Address address = master.address().connectable();
-        boolean masterServes = health.passes(master) && master.redisNode().isMaster();
+        boolean masterServes =
+                health.passes(master) && master.redisNode().view().isMaster();
         for (ManagedNode node : launcher.nodes()) {
             node.startRole().setMaster(node == master ? null : address);
             if (node == master
                     || !masterServes
                     || !health.passes(node)
-                    || master.isAt(node.redisNode().master())) {
+                    || master.isAt(node.redisNode().view().master())) {
                 continue;
             }
-            boolean wasMaster = node.redisNode().isMaster();
+            boolean wasMaster = node.redisNode().view().isMaster();
             if (send(node, "REPLICAOF", address.host(), Integer.toString(address.port())) && wasMaster) {
                 closeOldConnections(node);
                 record(node, "is demoted to a replica of " + master.name());
@@ -220,7 +222,7 @@ public final class ManagedFailover {
         if (planned != null) {
             throw refusal("a failover to " + planned.target.name() + " is in progress");
         }
-        if (!health.passes(master) || !master.redisNode().isMaster()) {
+        if (!health.passes(master) || !master.redisNode().view().isMaster()) {
             throw refusal("the master " + master.name() + " is unavailable. Wait for the automatic failover");
         }
         if (target == null) {
@@ -248,7 +250,8 @@ public final class ManagedFailover {
                 && health.passes(failover.target)
                 && master.host().isReady()
                 && group.isLinkedToMaster(failover.target)
-                && failover.target.redisNode().offset() == master.redisNode().offset();
+                && failover.target.redisNode().view().offset()
+                        == master.redisNode().view().offset();
     }
 
     private void continuePlanned(Planned failover) {

@@ -62,7 +62,7 @@ final class ReplicationGroup {
 
     /** Returns the available nodes that have the master role. */
     List<ManagedNode> availableMasters() {
-        return available(node -> node.redisNode().isMaster());
+        return available(node -> node.redisNode().view().isMaster());
     }
 
     /** Returns the replicas that can serve reads or be promoted, in node order. */
@@ -79,7 +79,7 @@ final class ReplicationGroup {
         for (ManagedNode node : launcher.nodes()) {
             if (node == master
                     || node.state() == ManagedNode.State.DOWN
-                    || node.redisNode().isMaster()) {
+                    || node.redisNode().view().isMaster()) {
                 synced.remove(node);
             } else if (isLinkedToMaster(node)) {
                 synced.add(node);
@@ -88,6 +88,7 @@ final class ReplicationGroup {
     }
 
     boolean isLinkedToMaster(ManagedNode node) {
-        return node.redisNode().masterLinkUp() && master.isAt(node.redisNode().master());
+        return node.redisNode().view().masterLinkUp()
+                && master.isAt(node.redisNode().view().master());
     }
 }

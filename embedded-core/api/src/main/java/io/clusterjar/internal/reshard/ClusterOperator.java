@@ -140,7 +140,7 @@ public final class ClusterOperator {
                                 || inspector.openSlots().get(slot)
                                         && cluster.findMasterOfSlot(slot).isPresent())
                         .forEach(all::set);
-                all.removeAll(node.managedNode().redisNode().ownSlots());
+                all.removeAll(node.managedNode().redisNode().view().ownSlots());
             }
             return IntStream.range(0, Slots.COUNT).filter(all::get).boxed().toList();
         });
@@ -235,7 +235,7 @@ public final class ClusterOperator {
 
     private List<SlotSet> slotsOf(List<Server> masters) {
         return cluster.query(() -> masters.stream()
-                .map(master -> master.managedNode().redisNode().ownSlots())
+                .map(master -> master.managedNode().redisNode().view().ownSlots())
                 .toList());
     }
 

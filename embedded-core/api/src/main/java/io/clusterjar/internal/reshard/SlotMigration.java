@@ -155,7 +155,8 @@ public final class SlotMigration {
     /** Returns {@link Server#id} without computing the node's whole status. */
     private static String idOf(Server node) {
         return node.deployment()
-                .query(() -> node.isRunning() ? node.managedNode().redisNode().id() : node.id());
+                .query(() ->
+                        node.isRunning() ? node.managedNode().redisNode().view().id() : node.id());
     }
 
     private static boolean setSlotOrThrow(Server node, String... args) {

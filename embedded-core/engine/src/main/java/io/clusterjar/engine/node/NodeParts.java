@@ -1,0 +1,235 @@
+package io.clusterjar.engine.node;
+
+import io.clusterjar.engine.admin.EngineCommands;
+import io.clusterjar.engine.admin.InfoSections;
+import io.clusterjar.engine.cluster.ClusterAgent;
+import io.clusterjar.engine.cluster.ClusterTrace;
+import io.clusterjar.engine.cluster.KeyMigrator;
+import io.clusterjar.engine.cluster.SlotDataCommands;
+import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.command.dump.DumpCommands;
+import io.clusterjar.engine.command.generic.GenericCommands;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.BlockedClients;
+import io.clusterjar.engine.core.CommandCheck;
+import io.clusterjar.engine.core.CommandTable;
+import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.NestedCalls;
+import io.clusterjar.engine.core.NodeConditions;
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.NodeRole;
+import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.persistence.offheap.Checkpoints;
+import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
+import io.clusterjar.engine.persistence.snapshot.SaveCommands;
+import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
+import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
+import io.clusterjar.engine.port.disk.OffHeapConfig;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.profile.ClusterFeature;
+import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.replication.MasterRedirects;
+import io.clusterjar.engine.replication.Replication;
+import io.clusterjar.engine.replication.ReplicationCommands;
+import io.clusterjar.engine.scripting.ScriptingService;
+import org.jspecify.annotations.Nullable;
+
+/** The components of one Redis node. This class connects, resets and closes them, and {@link RedisNode} runs them. */
+final class NodeParts {
+    final ServerConfig config;
+    final ClientListeners listeners;
+    final Engine engine;
+    final EngineCommands commands;
+    final SnapshotWriter snapshotWriter;
+    final Replication replication;
+    final RdbPersistence saving;
+    final AppendOnlyFile aof;
+    /** Null unless the node has an off-heap store. */
+    final @Nullable Checkpoints checkpoints;
+
+    final Shutdown shutdown;
+    final ScriptingService scripts;
+    final @Nullable ClusterAgent cluster;
+    final SnapshotLoader loading;
+    final ClusterTrace trace;
+
+    NodeParts(NodePorts ports, ServerConfig config, Address address, ClusterTrace trace, ProcessControl process) {
+        this.config = config;
+        this.trace = trace;
+        limitDatabasesInClusterMode();
+        engine = new Engine(
+                new NodeEnvironment.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory(), trace),
+                config);
+        NodeEnvironment env = engine.env();
+        Dataset dataset = engine.dataset();
+        ExecutionState execution = engine.execution();
+        NodeRole role = engine.role();
+        NodeConditions conditions = engine.conditions();
+        CommandTable table = engine.commands();
+        BlockedClients blocked = engine.blockedClients();
+        NestedCalls nestedCalls = engine.nestedCalls();
+
+        for (CommandGroup group : RedisNode.DATA_COMMANDS) {
+            table.add(group);
+        }
+        table.add(new GenericCommands(dataset.visibleKeys()));
+        table.add(new DumpCommands());
+        snapshotWriter = new SnapshotWriter(env, dataset);
+        loading = new SnapshotLoader(env, dataset, conditions, blocked, nestedCalls);
+        replication = new Replication(
+                env,
+                dataset,
+                execution,
+                conditions,
+                engine.clients(),
+                blocked,
+                snapshotWriter,
+                loading,
+                ports.net(),
+                ports.disk());
+        role.attachReplicator(replication);
+        dataset.propagation().add(replication);
+        table.add(new ReplicationCommands(env, replication));
+        saving = new RdbPersistence(
+                env, dataset, execution, role, conditions, snapshotWriter, loading, ports.disk(), replication::rdbInfo);
+        dataset.attachPersistence(saving);
+        table.add(new SaveCommands(saving));
+        aof = new AppendOnlyFile(
+                env,
+                dataset,
+                execution,
+                role,
+                conditions,
+                table,
+                engine.callListeners(),
+                engine.clients(),
+                engine.inProcessCalls(),
+                snapshotWriter,
+                saving,
+                ports.disk(),
+                replication::onAofFsynced);
+        replication.setFsyncedOffsetSource(aof::fsyncedOffset);
+        OffHeapConfig offHeap = ports.disk().offHeapConfig();
+        checkpoints = offHeap == null
+                ? null
+                : new Checkpoints(
+                        env,
+                        dataset,
+                        execution,
+                        ports.disk(),
+                        offHeap,
+                        aof,
+                        replication::rdbInfo,
+                        () -> replication.isLoading() || replication.isAsyncLoading());
+        if (checkpoints != null) {
+            saving.onSaved(checkpoints::onRdbSaved);
+        }
+        shutdown = new Shutdown(env, execution, role, blocked, replication, saving, aof, process);
+        table.add(shutdown);
+        commands = new EngineCommands(engine);
+        scripts = new ScriptingService(env, dataset, execution, conditions, table, blocked, nestedCalls);
+        commands.info().set(InfoSections.Name.REPLICATION, replication::writeInfo);
+        commands.info().set(InfoSections.Name.PERSISTENCE, aof::writeInfo);
+        TlsConfigurer.install(ports.net(), config, trace);
+        listeners = new ClientListeners(ports.net(), config, address, engine.acceptor());
+        KeyMigrator migrations =
+                new KeyMigrator(env, dataset, execution, blocked, engine.inProcessCalls(), ports.net());
+        if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
+            cluster = new ClusterAgent(
+                    ports.net(),
+                    ports.disk(),
+                    env,
+                    dataset,
+                    execution,
+                    role,
+                    table,
+                    blocked,
+                    nestedCalls,
+                    replication,
+                    migrations,
+                    commands.pubSub(),
+                    busAddress(),
+                    listeners.hosts(),
+                    trace);
+        } else {
+            cluster = null;
+            ClusterAgent.commandsWithoutCluster(migrations, env).forEach(table::add);
+        }
+        installLaterClusterFeatures();
+        ports.timers().allowSkipping(new NodeSkipping(saving, aof, checkpoints, commands.pubSub()));
+        table.rename(config);
+        commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
+        commands.users().load();
+        loading.setStartupLoad(
+                StartupLoader.PENDING); // until the data is loaded, serve no client and do not overwrite the files
+    }
+
+    private void installLaterClusterFeatures() {
+        ServerProfile profile = config.profile();
+        ClusterAgent agent = cluster;
+        if (profile.has(ClusterFeature.SLOT_STATS)) {
+            SlotDataCommands.install(engine, replication, agent);
+        }
+        if (agent == null && profile.has(ClusterFeature.STANDALONE_REDIRECTS)) {
+            engine.conditions().setCheck(CommandCheck.Stage.SLOTS, new MasterRedirects(replication));
+        }
+        if (agent != null && profile.has(ClusterFeature.SHUTDOWN_FAILOVER)) {
+            replication
+                    .commands()
+                    .exchangeNodeIds(agent::id, id -> agent.state().lookup(id) != null);
+            shutdown.setVotingMasterCheck(() -> !agent.state().myself().slots().isEmpty());
+        }
+    }
+
+    /** Overrides {@code databases} in cluster mode. */
+    private void limitDatabasesInClusterMode() {
+        if (config.flag(ConfigKey.CLUSTER_ENABLED) && !config.profile().has(ClusterFeature.DATABASES)) {
+            config.set(ConfigKey.DATABASES, 1);
+        }
+    }
+
+    private Address busAddress() {
+        int port = config.integer(ConfigKey.CLUSTER_PORT);
+        int clients = config.integer(config.flag(ConfigKey.TLS_CLUSTER) ? ConfigKey.TLS_PORT : ConfigKey.PORT);
+        return listeners.address().withPort(port != 0 ? port : clients + Address.BUS_PORT_OFFSET);
+    }
+
+    /** Discards the data and the state of every component, and restores the configuration. */
+    void reset(ServerConfig initial) {
+        engine.execution().pauseCron(false); // DEBUG may have changed this setting
+        engine.expiry().reset();
+        saving.reset();
+        aof.reset();
+        snapshotWriter.cancel();
+        if (checkpoints != null) {
+            checkpoints.reset();
+        }
+        replication.reset();
+        engine.dropRequestsOnReset();
+        engine.dataset().clear();
+        scripts.reset();
+        config.restore(listeners.withInitialAddresses(initial));
+        saving.removeFile(); // a file may have been saved under the restored name
+        limitDatabasesInClusterMode();
+        commands.reset();
+    }
+
+    void close() {
+        shutdown.stop();
+        saving.close();
+        aof.close();
+        snapshotWriter.cancel();
+        if (checkpoints != null) {
+            checkpoints.stop();
+        }
+        engine.close();
+        replication.close();
+        if (cluster != null) {
+            cluster.close();
+        }
+        listeners.close();
+    }
+}
