@@ -337,8 +337,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * {@link RedisDeployment#describe} includes the latest. The default is false, because recording costs a few hundred
      * nanoseconds per request and up to 32 MB.
      */
-    public B journal(boolean isKept) {
-        journal = isKept;
+    public B journal(boolean enabled) {
+        journal = enabled;
         return self();
     }
 

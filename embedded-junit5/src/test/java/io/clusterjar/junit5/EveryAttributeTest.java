@@ -2,11 +2,20 @@ package io.clusterjar.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.ServerVersion;
 import io.clusterjar.frameworks.DeploymentDescription;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +40,47 @@ class EveryAttributeTest {
                 "duration",
                 "invariants",
                 "setup");
+    }
+
+    @Test
+    void shouldChangeTheDeploymentWithEveryMethodOfAnExtensionBuilder(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("redis.conf"), "user shop on >secret");
+        Map<Class<?>, Object> examples = Map.of(
+                int.class,
+                5,
+                String.class,
+                file.toString(),
+                Path.class,
+                file,
+                String[].class,
+                new String[] {"orders"},
+                Duration.class,
+                Duration.ofDays(30),
+                ServerVersion.class,
+                ServerVersion.VALKEY_9_1);
+        List<Supplier<RegisteredExtension.Builder<?, ?>>> factories = List.of(
+                RedisClusterExtension::builder, RedisStandaloneExtension::builder, RedisSentinelExtension::builder);
+        for (Supplier<RegisteredExtension.Builder<?, ?>> factory : factories) {
+            for (Method method : factory.get().getClass().getMethods()) {
+                String name = method.getName();
+                if (method.getDeclaringClass() != Object.class
+                        && !List.of("build", "customize", "lifecycle").contains(name)) {
+                    RegisteredExtension.Builder<?, ?> builder = factory.get();
+                    Object[] arguments = Stream.of(method.getParameterTypes())
+                            .map(examples::get)
+                            .toArray();
+                    method.invoke(
+                            builder,
+                            name.equals("config")
+                                    ? new Object[] {"hz", "20"}
+                                    : name.equals("quorum") ? new Object[] {1} : arguments);
+
+                    assertThat(builder.builderFactory().get().spec())
+                            .as("%s", method)
+                            .isNotEqualTo(factory.get().builderFactory().get().spec());
+                }
+            }
+        }
     }
 
     private static <A extends Annotation> void assertBound(

@@ -10,6 +10,14 @@ public enum ClientDefaults {
     NONE,
 
     /**
+     * Same as {@link #FAST_FAILOVER}.
+     *
+     * @deprecated Use {@link #FAST_FAILOVER}.
+     */
+    @Deprecated(since = "0.2.0")
+    GENTLE,
+
+    /**
      * Settings for fast failover recovery, for tests that do not examine the client configuration. They have the lowest
      * property precedence:
      *
@@ -21,6 +29,8 @@ public enum ClientDefaults {
      *
      * <p>Lettuce then refreshes the topology every second of real time, and resends the commands queued for a crashed
      * master to its successor. The application's own Lettuce customizers run later and can override this.
+     *
+     * @since 0.2.0
      */
-    GENTLE
+    FAST_FAILOVER
 }

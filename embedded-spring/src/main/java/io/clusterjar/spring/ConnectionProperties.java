@@ -164,7 +164,7 @@ final class ConnectionProperties {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    static void addGentleDefaults(MutablePropertySources sources) {
+    static void addClientDefaults(MutablePropertySources sources) {
         Map<String, Object> defaults = new LinkedHashMap<>(CLIENT_DEFAULTS);
         PropertySource<?> present = sources.get(DEFAULTS_SOURCE);
         if (present instanceof MapPropertySource map) {

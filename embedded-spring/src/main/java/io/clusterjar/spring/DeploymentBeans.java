@@ -46,8 +46,8 @@ final class DeploymentBeans {
         beans.registerSingleton(BASELINE, new CleanupBaseline(deployment));
 
         ApplicationConnector.connect(context, deployment);
-        if (defaults == ClientDefaults.GENTLE) {
-            ConnectionProperties.addGentleDefaults(context.getEnvironment().getPropertySources());
+        if (defaults != ClientDefaults.NONE) {
+            ConnectionProperties.addClientDefaults(context.getEnvironment().getPropertySources());
             if (OptionalTypes.has("io.lettuce.core.RedisClient")) {
                 LettuceDefaults.register(beans, deployment);
             }

@@ -49,6 +49,7 @@ final class FailoverAdvice {
         return "a failover occurred, and the application's client is not configured to recover from it:\n  "
                 + String.join("\n  ", missing)
                 + "\n"
-                + "Set them in the application, or use clientDefaults = GENTLE if the test is not about the client\n";
+                + "Set them in the application, or use clientDefaults = FAST_FAILOVER"
+                + " if the test is not about the client\n";
     }
 }

@@ -20,8 +20,9 @@ import org.springframework.data.redis.connection.lettuce.LettuceClientConfigurat
 import org.springframework.util.ClassUtils;
 
 /**
- * The settings of {@link ClientDefaults#GENTLE} for Lettuce that have no Spring Boot property. They are registered as
- * customizers that run first, so the application's own customizers override them. Loaded only if Lettuce is present.
+ * The settings of {@link ClientDefaults#FAST_FAILOVER} for Lettuce that have no Spring Boot property. They are
+ * registered as customizers that run first, so the application's own customizers override them. Loaded only if Lettuce
+ * is present.
  */
 final class LettuceDefaults {
     private static final Duration MAX_RECONNECT_DELAY = Duration.ofMillis(100);
@@ -46,7 +47,7 @@ final class LettuceDefaults {
         if (builder instanceof ClusterClientOptions.Builder cluster) {
             if (!ClassUtils.hasMethod(ClusterClientOptions.Builder.class, "nodeFilter", Predicate.class)) {
                 throw new IllegalStateException(
-                        "clientDefaults = GENTLE requires Lettuce 6.1.6 or later for a cluster," + " but found Lettuce "
+                        "clientDefaults = FAST_FAILOVER requires Lettuce 6.1.6 or later for a cluster, but found Lettuce "
                                 + ClusterClientOptions.class.getPackage().getImplementationVersion());
             }
             cluster.nodeFilter(

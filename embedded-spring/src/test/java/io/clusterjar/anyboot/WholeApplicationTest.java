@@ -55,7 +55,10 @@ class WholeApplicationTest {
 
     @Nested
     @SpringBootTest(classes = Shop.class)
-    @EmbeddedRedisCluster(replicas = 1, clientDefaults = ClientDefaults.GENTLE, betweenTests = BetweenTests.RESET)
+    @EmbeddedRedisCluster(
+            replicas = 1,
+            clientDefaults = ClientDefaults.FAST_FAILOVER,
+            betweenTests = BetweenTests.RESET)
     @DirtiesContext
     class LettuceInACluster {
         @RepeatedTest(2)
@@ -67,7 +70,7 @@ class WholeApplicationTest {
 
     @Nested
     @SpringBootTest(classes = Application.Redis.class)
-    @EmbeddedRedisSentinel(clientDefaults = ClientDefaults.GENTLE, betweenTests = BetweenTests.EMPTY)
+    @EmbeddedRedisSentinel(clientDefaults = ClientDefaults.FAST_FAILOVER, betweenTests = BetweenTests.EMPTY)
     @DirtiesContext
     class LettuceWithSentinels {
         @RepeatedTest(2)

@@ -12,7 +12,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 @SpringBootTest
-@EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.GENTLE)
+@EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.FAST_FAILOVER)
 class CartServiceTest {
     @Autowired
     StringRedisTemplate redis; // or your own service

@@ -19,7 +19,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
- * The application's settings take precedence over {@code GENTLE} defaults. Only the connection details are overridden.
+ * The application's settings take precedence over the client defaults. Only the connection details are overridden.
  */
 @SpringBootTest(
         classes = SampleApplication.class,
@@ -33,6 +33,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
             "spring.data.redis.password=${REDIS_PASSWORD_OF_PRODUCTION}"
         })
 @Import(ClientSettingsTest.WithPropertySource.class)
+@SuppressWarnings("deprecation") // The former name must have the same effect.
 @EmbeddedRedisCluster(clientDefaults = ClientDefaults.GENTLE)
 class ClientSettingsTest {
     @Autowired

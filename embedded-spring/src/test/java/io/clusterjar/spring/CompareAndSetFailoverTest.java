@@ -18,7 +18,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 @EmbeddedRedisCluster(
         masters = 3,
         replicas = 1,
-        clientDefaults = ClientDefaults.GENTLE,
+        clientDefaults = ClientDefaults.FAST_FAILOVER,
         version = ServerVersion.REDIS_8_8)
 class CompareAndSetFailoverTest {
     private static final String KEY = "order:42";

@@ -79,7 +79,7 @@ class FailedTestListenerTest {
                 .contains(
                         "a failover occurred",
                         "spring.data.redis.timeout is not set",
-                        "clientDefaults = GENTLE",
+                        "clientDefaults = FAST_FAILOVER",
                         Unprepared.class.getName());
         // Lettuce 6 needs adaptive refresh enabled. Lettuce 7, used by Boot 4, enables it by default.
         assertThat(report.contains(REFRESH))
@@ -126,6 +126,6 @@ class FailedTestListenerTest {
     @Test
     void shouldGiveNoAdviceWhenThereIsNothingToAdvise() throws Exception {
         assertThat(reportOf(new Unprepared(), false)).contains("faults: none").doesNotContain("fail-over");
-        assertThat(reportOf(new Prepared(), true)).contains("crash node-").doesNotContain("GENTLE");
+        assertThat(reportOf(new Prepared(), true)).contains("crash node-").doesNotContain("FAST_FAILOVER");
     }
 }

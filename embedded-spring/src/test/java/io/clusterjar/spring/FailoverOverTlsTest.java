@@ -16,7 +16,7 @@ import org.springframework.boot.test.context.SpringBootTest;
         replicas = 1,
         tls = true,
         config = "tls-auth-clients=yes",
-        clientDefaults = ClientDefaults.GENTLE)
+        clientDefaults = ClientDefaults.FAST_FAILOVER)
 class FailoverOverTlsTest extends FailoverTest {
     @Test
     void shouldHaveTheCertificatesAsABundle(@Autowired SslBundles bundles) {

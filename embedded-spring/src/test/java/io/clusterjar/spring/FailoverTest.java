@@ -15,7 +15,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Runs Spring Boot's auto-configured template through a master crash. */
 @SpringBootTest(classes = SampleApplication.class)
-@EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.GENTLE)
+@EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.FAST_FAILOVER)
 class FailoverTest {
     private static final String KEY = "cart:42";
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);

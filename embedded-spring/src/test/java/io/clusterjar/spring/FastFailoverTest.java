@@ -19,9 +19,9 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** The failover test of the README, without retries, for the client that {@link ClientDefaults#GENTLE} configures. */
+/** The failover test of the README, without retries, with {@link ClientDefaults#FAST_FAILOVER}. */
 @Tag("slow")
-class GentleFailoverTest {
+class FastFailoverTest {
     private static final String KEY = "cart:42";
 
     enum Step {
@@ -32,11 +32,11 @@ class GentleFailoverTest {
     }
 
     @Nested
-    @SpringBootTest(classes = SampleApplication.class, properties = "spring.application.name=gentle-failover")
+    @SpringBootTest(classes = SampleApplication.class, properties = "spring.application.name=fast-failover")
     @EmbeddedRedisCluster(
             masters = 3,
             replicas = 1,
-            clientDefaults = ClientDefaults.GENTLE,
+            clientDefaults = ClientDefaults.FAST_FAILOVER,
             betweenTests = BetweenTests.RESET)
     class InACluster {
         @ParameterizedTest
@@ -71,8 +71,11 @@ class GentleFailoverTest {
     }
 
     @Nested
-    @SpringBootTest(classes = SampleApplication.class, properties = "spring.application.name=gentle-failover")
-    @EmbeddedRedisSentinel(replicas = 1, clientDefaults = ClientDefaults.GENTLE, betweenTests = BetweenTests.RESET)
+    @SpringBootTest(classes = SampleApplication.class, properties = "spring.application.name=fast-failover")
+    @EmbeddedRedisSentinel(
+            replicas = 1,
+            clientDefaults = ClientDefaults.FAST_FAILOVER,
+            betweenTests = BetweenTests.RESET)
     class WithSentinels {
         @Test
         void shouldReadWhenOnlyTheLeaderKnowsTheNewMaster(
