@@ -7,8 +7,8 @@ import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.RequestRecorder;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.recording.DataHistory;
-import io.clusterjar.engine.recording.NodeHistory;
 import io.clusterjar.engine.recording.NodeRecorder;
+import io.clusterjar.engine.recording.ReplicationSource;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.store.Database;
@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Connects one incarnation of a node to its {@link NodeRecorder}. Confined to the node's thread. */
-final class RecordingHost implements NodeHistory.Source {
+final class RecordingHost implements ReplicationSource {
     private final Engine engine;
     private final Replication replication;
     private final @Nullable ClusterAgent cluster;

@@ -13,20 +13,6 @@ import org.jspecify.annotations.Nullable;
  * at safepoints.
  */
 public final class NodeHistory implements DataHistory {
-    /** The replication state of a running node. */
-    public interface Source {
-        String replicationId();
-
-        long offset();
-
-        /** Returns the offset of a replica after the command from its master that is running. */
-        long receivedOffset();
-
-        boolean isReplica();
-
-        boolean hasBacklog();
-    }
-
     /** The content of an RDB file, and the replication state that the file itself records. */
     private record Save(Position position, String id, long offset) {}
 
@@ -35,7 +21,7 @@ public final class NodeHistory implements DataHistory {
     private final NodeRecorder recorder;
     private final String node;
     /** Null unless the node is running and has loaded its data. */
-    private @Nullable Source source;
+    private @Nullable ReplicationSource source;
 
     private int term;
     /** The changes of this term that did not advance the offset. */
@@ -79,7 +65,7 @@ public final class NodeHistory implements DataHistory {
 
     @Override
     public Position position() {
-        Source running = source;
+        ReplicationSource running = source;
         if (fixed != null || running == null) {
             return (fixed == null ? Position.EMPTY : fixed).with(deviations);
         }
@@ -103,7 +89,7 @@ public final class NodeHistory implements DataHistory {
 
     /** Counts a change that a master has just made, and returns its mark in {@link #term}. */
     long advance() {
-        Source running = source;
+        ReplicationSource running = source;
         if (running == null) {
             return 0;
         }
@@ -153,7 +139,7 @@ public final class NodeHistory implements DataHistory {
         saveCoversNextWrite = false;
     }
 
-    private void beginTerm(Source running, Position parent, long startOffset) {
+    private void beginTerm(ReplicationSource running, Position parent, long startOffset) {
         term = lineage.begin(running.replicationId(), node, parent, startOffset, recording.nowNs());
         uncounted = 0;
         lastOffset = running.offset();
@@ -182,7 +168,7 @@ public final class NodeHistory implements DataHistory {
     // ---- lifecycle
 
     /** Joins a node that is already running. Masters must join before their replicas. */
-    public void join(Source running) {
+    public void join(ReplicationSource running) {
         source = running;
         offline = null;
         if (running.isReplica()) {
@@ -205,7 +191,7 @@ public final class NodeHistory implements DataHistory {
      * @param id the replication ID in those files, or null
      * @param offset the replication offset in those files
      */
-    public void onStarted(Source running, Origin origin, @Nullable String id, long offset, boolean master) {
+    public void onStarted(ReplicationSource running, Origin origin, @Nullable String id, long offset, boolean master) {
         Position loaded =
                 switch (origin) {
                     case NOTHING -> Position.EMPTY;
@@ -274,7 +260,7 @@ public final class NodeHistory implements DataHistory {
 
     @Override
     public void onNewId() {
-        Source running = source;
+        ReplicationSource running = source;
         if (running != null && !running.isReplica()) {
             Term followed = authoritative || recorder.clusterRole().isInCluster() ? null : lineage.term(term);
             if (followed != null) {
@@ -333,7 +319,7 @@ public final class NodeHistory implements DataHistory {
 
     @Override
     public void onSaveStarted(boolean background) {
-        Source running = source;
+        ReplicationSource running = source;
         Save started = running == null ? saved : new Save(position(), running.replicationId(), running.offset());
         if (background) {
             savingInBackground = started;
@@ -364,7 +350,7 @@ public final class NodeHistory implements DataHistory {
 
     @Override
     public void onAofWritten(long fsynced) {
-        Source running = source;
+        ReplicationSource running = source;
         if (running == null || fixed != null) {
             return;
         }

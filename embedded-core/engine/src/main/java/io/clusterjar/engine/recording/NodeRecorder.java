@@ -263,7 +263,7 @@ public final class NodeRecorder {
     }
 
     /** Records that this node, with the data of its {@link #history}, takes the place of {@code master}. */
-    void addHandover(Handover.Kind kind, String master, NodeHistory.Source state) {
+    void addHandover(Handover.Kind kind, String master, ReplicationSource state) {
         recording
                 .lineage()
                 .add(new Handover(
