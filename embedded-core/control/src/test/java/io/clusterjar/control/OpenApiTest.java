@@ -49,6 +49,7 @@ class OpenApiTest {
             POST /v1/faults {"kind":"partition","a":["node-1","app"],"b":["node-2"]}
             GET /v1/state
             GET /v1/faults
+            GET /v1/fault-kinds
             GET /v1/faults/FAULT
             DELETE /v1/faults/FAULT
             POST /v1/nodes/node-5/restart

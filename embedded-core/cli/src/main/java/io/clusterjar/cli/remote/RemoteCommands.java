@@ -23,14 +23,18 @@ public final class RemoteCommands {
         Callable<Integer> call = () -> command.run(annotated, context);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(call).addMixin(name, annotated);
         spec.parser().allowOptionsAsOptionParameters(true); // a key may look like an option
-        return spec;
+        if (command instanceof InjectCommand) {
+ spec.usageMessage().footer(InjectCommand.footer());
+ }
+ return spec;
     }
 
     private static RemoteCommand create(String name) {
         return switch (name) {
             case "status" -> new StatusCommand();
             case "api" -> new ApiCommand();
-            case "partition" -> new FaultCommands.Partition();
+            case "inject" -> new InjectCommand();
+ case "partition" -> new FaultCommands.Partition();
             case "isolate" -> new FaultCommands.Isolate();
             case "latency" -> new FaultCommands.Latency();
             case "crash" -> new FaultCommands.Crash();

@@ -2,7 +2,7 @@ package io.clusterjar.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** Turns the imperative description of an action into a result: {@code Crash node-1} into {@code Crashed node-1}. */
+/** Turns the imperative description of an action into a result: {@code Stop node-1} into {@code Stopped node-1}. */
 final class Results {
     private Results() {}
 
@@ -11,8 +11,8 @@ final class Results {
         String verb = description.split(" ", 2)[0];
         String rest = description.substring(verb.length());
         return switch (verb) {
-            case "Crash", "Fail", "Heal", "Inject", "Partition", "Restart", "Start", "Wait" -> verb + "ed" + rest;
-            case "Advance", "Delete", "Isolate", "Migrate", "Pause", "Place", "Resume" -> verb + "d" + rest;
+            case  "Fail", "Heal", "Inject",  "Restart", "Start", "Wait" -> verb + "ed" + rest;
+            case "Advance", "Delete",  "Migrate",  "Place", "Resume" -> verb + "d" + rest;
             case "Freeze", "Unfreeze" -> verb.replace("eeze", "oze") + rest;
             case "Hold" -> "Held" + rest;
             case "Stop" -> "Stopped" + rest;

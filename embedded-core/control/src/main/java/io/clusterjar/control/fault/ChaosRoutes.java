@@ -14,11 +14,14 @@ import io.clusterjar.control.session.ActionResult;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.Operation;
+import io.clusterjar.control.session.Operation.Trait;
 import io.clusterjar.control.session.Session;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
 import io.clusterjar.simulation.plan.FaultStep;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Routes that start, show and stop a fault plan. */
 public final class ChaosRoutes {
-    /** Keeps the text within one string literal of an exported test. */
-    static final int MAX_PLAN_CHARS = 20_000;
+    
 
     record StartChaos(
             @JsonPropertyDescription("The steps of a plan, or a mix such as standard.")
@@ -57,7 +59,7 @@ public final class ChaosRoutes {
             @JsonPropertyDescription("The recorded action, if the request started the plan.") @Nullable
             Action action) {}
 
-    private record Start(StartChaos settings, Code.@Nullable Variable variable) implements Operation {
+    private record Start(StartChaos settings, Set<Trait> traits, Code.@Nullable Variable variable) implements Operation {
         @Override
         public Forms render() {
             Code spec = Code.of("$.of($)", ChaosSpec.class, settings.text());
@@ -75,11 +77,7 @@ public final class ChaosRoutes {
                     variable == null ? java.plus(";") : java.assignTo(Chaos.class, variable));
         }
 
-        /** The steps resolve their selectors when they start, so another run can hit other nodes. */
-        @Override
-        public Set<Trait> traits() {
-            return Set.of(Trait.RANDOM, Trait.DELAYS);
-        }
+        
     }
 
     private ChaosRoutes() {}
@@ -97,7 +95,7 @@ public final class ChaosRoutes {
     }
 
     private static ChaosResult start(Session session, StartChaos body) {
-        Fields.text("text", body.text(), MAX_PLAN_CHARS);
+        Fields.text("text", body.text(), Fields.MAX_PLAN_CHARS);
         FaultSource source =
                 Fields.attribute("text", () -> FaultSource.parse(body.text().replaceFirst("^\uFEFF", "")));
         if (source instanceof FaultPlan plan) {
@@ -106,17 +104,20 @@ public final class ChaosRoutes {
             }
             plan.steps().forEach(step -> step.fault().clientNames().forEach(name -> session.client("text", name)));
         }
-        ChaosSpec spec = settings(ChaosSpec.of(source), body);
+        String text = Fields.text("text", String.join("; ", source.toString().lines().toList()), Fields.MAX_PLAN_CHARS);
+ ChaosSpec spec = settings(ChaosSpec.of(source), body);
         FaultRoutes.requireCapacity(session);
         running(session).ifPresent(other -> {
             throw ApiException.conflict("Another plan is running as fault " + other.id() + "; stop it first");
         });
         Chaos chaos = Fields.attribute("text", () -> session.deployment().chaos(spec));
         FaultView view = FaultView.of(session.deployment(), chaos);
-        String text = source instanceof FaultPlan plan ? plan.inOneLine() : source.toString();
+        
         StartChaos settings = new StartChaos(text, body.seed(), body.duration(), body.speed());
-        return result(
-                session, chaos, session.actions().add(new Start(settings, view == null ? null : view.variable())));
+        // Steps resolve their selectors when they start, so another run can hit other nodes.
+        Set<Trait> traits = EnumSet.of(Trait.RANDOM);
+        chaos.plan().steps().forEach(step -> traits.addAll(Injection.traitsOf(FaultValue.of(step.fault()))));
+        return result(session, chaos, session.actions().add(new Start(settings, traits, view == null ? null : view.variable())));
     }
 
     private static ChaosSpec settings(ChaosSpec defaults, StartChaos body) {

@@ -17,14 +17,13 @@ import org.jspecify.annotations.Nullable;
  * description, because its ID can differ in a replay.
  *
  * @param fault the fault before the call
- * @param description {@link Fault#description()} before the call
+ 
  * @param type the type that declares the method
  * @param step the step to which a migration advances
  */
 record FaultCall(
         Method method,
         FaultView fault,
-        String description,
         Class<? extends Fault> type,
         @Nullable Enum<?> step) implements Operation {
     /** The calls, each with its Java method and the start of its description. */
@@ -46,14 +45,14 @@ record FaultCall(
     }
 
     FaultCall(Method method, ActiveFault fault, Class<? extends Fault> type, @Nullable Enum<?> step) {
-        this(method, FaultView.of(fault), fault.description(), type, step);
+        this(method, FaultView.of(fault), type, step);
     }
 
     @Override
     public Forms render() {
         Code call = Code.of("").call(method.java, step == null ? List.of() : step);
         Code lookup = Code.of(
-                "#.activeFaults().stream().filter(active -> active.description().equals($)).findFirst()", description);
+                "#.activeFaults().stream().filter(active -> active.description().equals($)).findFirst()", fault.description());
         lookup = type == Fault.class ? lookup : lookup.plus(".flatMap(active -> active.as($.class))", type);
         Code java = Code.of(
                 "$;",

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.AtomicReshardStep;
 import io.clusterjar.AtomicResharding;
+import io.clusterjar.Endpoint;
 import io.clusterjar.Fault;
 import io.clusterjar.HeldMessages;
-import io.clusterjar.Network;
+import io.clusterjar.NodeState;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
+import io.clusterjar.ServerNode;
+import io.clusterjar.control.action.ClockChange;
 import io.clusterjar.control.http.Json;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
@@ -19,8 +23,10 @@ import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Quoting;
 import io.clusterjar.control.session.Session;
-import java.util.EnumSet;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.Target;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +41,15 @@ public final class FaultRoutes {
             List<FaultView> faults) {}
 
     record FaultResult(
-            @JsonPropertyDescription("The fault. Null if it has already ended, or has only restored a default.")
+            @JsonPropertyDescription("The fault.")
             @Nullable
             FaultView fault,
 
+            @JsonPropertyDescription("The recorded action.") Action action) {}
+
+    record Injected(
+            @JsonPropertyDescription("The fault. Null if it has ended, has restored a default, or is one per node.") @Nullable FaultView fault,
+            @JsonPropertyDescription("The new active faults of this kind.") List<FaultView> faults,
             @JsonPropertyDescription("The recorded action.") Action action) {}
 
     record AdvanceMigration(
@@ -57,35 +68,7 @@ public final class FaultRoutes {
         }
     }
 
-    private record ResetConnections(LinkSelection selection, Code links) implements Operation {
-        @Override
-        public Forms render() {
-            return new Forms(
-                    "Reset connections", Json.cli("POST", "/v1/connections/reset", selection), links.plus(".reset();"));
-        }
-    }
 
-    private record Injection(NewFault spec, Forms render) implements Operation {
-        @Override
-        public Set<Trait> traits() {
-            Set<Trait> traits =
-                    switch (spec.kind()) {
-                        case PARTITION, ISOLATE -> EnumSet.of(Trait.PREDICTABLE);
-                        case CRASH ->
-                            EnumSet.of(Fields.isTrue(spec.powerLoss()) ? Trait.LOSES_UNSYNCED_DATA : Trait.PREDICTABLE);
-                        case LATENCY, BANDWIDTH, SLICE -> EnumSet.of(Trait.DELAYS);
-                        case LOSS, FLAKY -> EnumSet.of(Trait.DELAYS, Trait.RANDOM);
-                        default ->
-                            spec.effect() != null && spec.effect().delay() != null
-                                    ? EnumSet.of(Trait.DELAYS)
-                                    : EnumSet.noneOf(Trait.class);
-                    };
-            if (spec.share() != null) {
-                traits.add(Trait.RANDOM);
-            }
-            return traits;
-        }
-    }
 
     private FaultRoutes() {}
 
@@ -106,7 +89,8 @@ public final class FaultRoutes {
                                         FaultView.of(request.session().deployment()))),
                 Route.post("/v1/faults", "Injects a fault")
                         .created()
-                        .json(NewFault.class, FaultResult.class, FaultRoutes::inject),
+                        .json(FaultKinds.request(), Injected.class, (request, body) -> inject(request.session(), body)),
+                Route.get("/v1/fault-kinds", "Lists the kinds of fault with their parameters").json(FaultKinds.KindList.class, request -> FaultKinds.list()),
                 Route.delete("/v1/faults", "Heals all faults and restarts stopped nodes; keeps the clock's settings")
                         .json(ActionResult.class, request -> healAll(request.session())),
                 Route.get("/v1/faults/{id}", "Returns an active fault")
@@ -128,26 +112,31 @@ public final class FaultRoutes {
                                 FaultResult.class,
                                 request -> emptyHold(request, HeldMessages::discard, FaultCall.Method.DISCARD)),
                 Route.post("/v1/connections/reset", "Resets the open connections on some links")
-                        .json(LinkSelection.class, ActionResult.class, FaultRoutes::resetConnections));
+                        .json(LinkSelection.class, ActionResult.class, (request, links) -> links.reset(request.session())));
     }
 
-    private static FaultResult inject(Request request, NewFault spec) {
-        Session session = request.session();
+    private static Injected inject(Session session, Map<?, ?> body) {
         requireCapacity(session);
-        Expression<? extends Fault> fault = FaultInjector.inject(session, spec);
-        FaultText text = new FaultText(session, spec);
-        FaultView view = FaultView.of(session.deployment(), fault.value());
-        Code java = view == null
-                ? fault.java().plus(";")
-                : fault.java()
-                        .assignTo(
-                                fault.value() instanceof HeldMessages ? HeldMessages.class : Fault.class,
-                                view.variable());
-        return new FaultResult(
+        FaultRequest request = new FaultRequest(session, body);
+        Injection injection = request.resolve();
+        FaultValue fault = injection.fault();
+        RedisDeployment deployment = fault.type().needsCluster() ? session.cluster("The fault " + fault.type().name()) : session.deployment();
+        for (Endpoint node : injection.endpoints("node")) {
+            if (fault.kind() == ActiveFault.Kind.CRASH && ((ServerNode) node).state() == NodeState.DOWN) {
+                throw ApiException.conflict(node.name() + " is already down");
+            }
+        }
+        long lastId = deployment.activeFaults().stream().mapToLong(ActiveFault::id).max().orElse(0);
+        Fault injected = request.attribute(() -> deployment.inject(fault.spec()));
+        if (fault.type().target() == Target.CLUSTER_CLOCK) { // these belong to the clock resource
+            ClockChange change = fault.has("factor") ? new ClockChange(null, fault.number("factor")) : new ClockChange(true, null);
+            return new Injected(null, List.of(), session.actions().add(change));
+        }
+        FaultView view = FaultView.of(deployment, injected);
+        return new Injected(
                 view,
-                session.actions()
-                        .add(new Injection(
-                                spec, new Operation.Forms(text.description(fault.value()), text.cli(), java))));
+                FaultView.listed(deployment).filter(active -> active.id() > lastId && active.kind() == fault.kind()).map(FaultView::of).toList(),
+                session.actions().add(new Injection(fault, injection.named(), view == null ? null : view.variable())));
     }
 
     private static ActionResult healAll(Session session) {
@@ -214,11 +203,6 @@ public final class FaultRoutes {
         return new FaultResult(FaultView.of(fault), action);
     }
 
-    private static ActionResult resetConnections(Request request, LinkSelection selection) {
-        Expression<Network.Link> links = selection.resolve(request.session());
-        links.value().reset();
-        return request.session().record(new ResetConnections(selection, links.java()));
-    }
 
     private static ActiveFault find(Request request) {
         long id = request.pathLong("id");

@@ -23,7 +23,7 @@ public record FaultView(
 
         @JsonPropertyDescription("The kind of fault.") ActiveFault.Kind kind,
 
-        @JsonPropertyDescription("The fault and its targets in one line.")
+        @JsonPropertyDescription("The fault in the text form, with the names of its targets.")
         String description,
 
         @JsonPropertyDescription("The first group, or the node of a node fault. Empty for all; * means all clients.")
@@ -80,7 +80,7 @@ public record FaultView(
         return new FaultView(
                 fault.id(),
                 fault.kind(),
-                FaultDescriptions.shorten(fault.description()),
+                fault.description(),
                 fault.sideA(),
                 fault.sideB(),
                 fault.startTime().toMillis(),

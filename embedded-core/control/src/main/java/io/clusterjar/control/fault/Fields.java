@@ -17,7 +17,10 @@ public final class Fields {
     /** The length of a key, pattern, name or reply. It keeps the generated Java within the compiler's limits. */
     public static final int MAX_TEXT_CHARS = 4096;
 
-    /** The number of elements of a list. */
+    /** The length of a fault or plan in the text form. It must fit into one Java string literal. */
+ public static final int MAX_PLAN_CHARS = 20_000;
+
+ /** The number of elements of a list. */
     public static final int MAX_ELEMENTS = 1024;
 
     /** The highest speed of the clock. */
@@ -107,14 +110,6 @@ public final class Fields {
         return number;
     }
 
-    /** Returns a required number from 0 to 1. */
-    public static double fraction(String field, @Nullable Double value) {
-        double number = ApiException.require(value, field);
-        if (number < 0 || number > 1) {
-            throw ApiException.invalid(field, field + "=" + number + " must be between 0 and 1");
-        }
-        return number;
-    }
 
     /** Returns a required number above 0 and up to {@code max}. */
     public static double factor(String field, @Nullable Double value, int max) {

@@ -1,17 +1,21 @@
 package io.clusterjar.control.fault;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.clusterjar.ActiveFault;
 import io.clusterjar.Endpoint;
 import io.clusterjar.Network;
 import io.clusterjar.Plane;
-import io.clusterjar.RedisDeployment;
+import io.clusterjar.control.http.Json;
+import io.clusterjar.control.session.ActionResult;
 import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Code;
+import io.clusterjar.control.session.Operation;
 import io.clusterjar.control.session.Session;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The links that a link fault or a connection reset affects. */
+/** The links whose connections a request resets. */
 record LinkSelection(
         @JsonPropertyDescription("The first group of nodes or clients. Default: all. * selects the clients' requests.")
         @Nullable
@@ -29,86 +33,34 @@ record LinkSelection(
         @JsonPropertyDescription("The share of the connections, 0 to 1. Default: 1.") @Nullable
         Double share) {
 
-    private static final List<String> ALL_CLIENTS = List.of(ActiveFault.ALL_CLIENTS);
-
-    /** Treats an empty second group as an absent one, which is how a listed fault shows it. */
-    LinkSelection {
-        b = b == null || b.isEmpty() ? null : b;
+    private record Reset(LinkSelection selection, Code links) implements Operation {
+        @Override
+        public Forms render() {
+            return new Forms("Reset connections", Json.cli("POST", "/v1/connections/reset", selection), links.plus(".reset();"));
+        }
     }
 
-    static List<Endpoint> group(Session session, String field, @Nullable List<String> names) {
-        return Fields.list(field, names, name -> session.endpoint(field, name));
+    /** Resets the connections that a link fault with these fields would affect. */
+    ActionResult reset(Session session) {
+        Map<String, @Nullable Object> fields = new HashMap<>(Map.of("kind", "cut"));
+        fields.put("a", a);
+        fields.put("b", b);
+        fields.put("oneWay", oneWay);
+        fields.put("planes", planes);
+        fields.put("share", share);
+        Injection cut = new FaultRequest(session, fields).resolve();
+        Code java = cut.links().orElseThrow(() -> ApiException.invalid("a", "a and `b` must name nodes or clients"));
+        Network.Link links = Fields.attribute("b", () -> links(session.deployment().network(), cut));
+        List<Plane> only = cut.fault().list("planes", Plane.class);
+        (Fields.isTrue(oneWay) ? links.oneWay() : links).on(only.get(0), only.toArray(Plane[]::new)).share(cut.fault().number("share")).reset();
+        return session.record(new Reset(this, java));
     }
 
-    /** Returns group {@code b}, which must not overlap the first group. */
-    static List<Endpoint> otherGroup(Session session, @Nullable List<String> names, List<Endpoint> first) {
-        List<Endpoint> second = group(session, "b", names);
-        for (Endpoint endpoint : second) {
-            if (first.contains(endpoint)) {
-                throw ApiException.invalid(
-                        "b", "b contains " + endpoint.name() + ", which is also in `a`; the groups must not overlap");
-            }
+    private static Network.Link links(Network network, Injection cut) {
+        List<Endpoint> first = cut.endpoints("a");
+        if (!first.isEmpty()) {
+            return cut.endpoints("b").isEmpty() ? network.linksOf(first) : network.links(first, cut.endpoints("b"));
         }
-        return second;
-    }
-
-    Expression<Network.Link> resolve(Session session) {
-        Expression<Network.Link> links = between(session);
-        if (Fields.isTrue(oneWay)) {
-            if (a == null && b == null) {
-                throw Fields.notApplicable("oneWay", "all links; select a direction with `a` and `b`");
-            }
-            links = links.call(Network.Link::oneWay, "oneWay");
-        }
-        if (planes != null) {
-            List<Plane> only = Fields.list("planes", planes, plane -> plane);
-            links = links.call(all -> all.on(only.get(0), only.toArray(Plane[]::new)), "on", only);
-        }
-        if (share != null) {
-            double fraction = Fields.fraction("share", share);
-            links = links.call(all -> all.share(fraction), "share", fraction);
-        }
-        return links;
-    }
-
-    private Expression<Network.Link> between(Session session) {
-        Expression<Network> network = Expression.deployment(session).call(RedisDeployment::network, "network");
-        if (ALL_CLIENTS.equals(a)) {
-            requireAlone("a", "b", b);
-            return network.call(Network::requestsFromClients, "requestsFromClients");
-        }
-        if (ALL_CLIENTS.equals(b)) {
-            requireAlone("b", "a", a);
-            return network.call(Network::repliesToClients, "repliesToClients");
-        }
-        if (a == null && b == null) {
-            return network.call(Network::allLinks, "allLinks");
-        }
-        List<Endpoint> first = group(session, "a", a);
-        if (b == null) {
-            return network.call(all -> all.linksOf(first), "linksOf", Expression.varargs(session, first));
-        }
-        List<Endpoint> second = otherGroup(session, b, first);
-        return first.size() == 1 && second.size() == 1
-                ? network.call(
-                        all -> all.link(first.get(0), second.get(0)),
-                        "link",
-                        Expression.varargs(session, first),
-                        Expression.varargs(session, second))
-                : network.call(
-                        all -> all.links(first, second),
-                        "links",
-                        Expression.list(session, first),
-                        Expression.list(session, second));
-    }
-
-    private void requireAlone(String wildcard, String otherField, @Nullable List<String> other) {
-        String subject = wildcard + "=[*], which selects one direction between all clients and all servers";
-        if (other != null) {
-            throw Fields.notApplicable(otherField, subject);
-        }
-        if (oneWay != null && !oneWay) {
-            throw Fields.notApplicable("oneWay", subject);
-        }
+        return cut.fault().isSet("a") ? network.requestsFromClients() : cut.fault().isSet("b") ? network.repliesToClients() : network.allLinks();
     }
 }

@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,9 +47,13 @@ final class JsonBinder {
 
     /** Returns the record for a body. An empty body is the same as {@code {}}. */
     static <T> T bind(String body, Class<T> type) {
+ return type.cast(bindType(body, type));
+ }
+
+ static Object bindType(String body, Type type) {
         String text = body.startsWith("\uFEFF") ? body.substring(1) : body;
         try (JsonParser parser = FACTORY.createParser(text.isBlank() ? "{}" : text)) {
-            return type.cast(new JsonBinder(parser).document(type));
+            return new JsonBinder(parser).document(type);
         } catch (IOException e) {
             throw new AssertionError("Reading a string cannot fail", e);
         }
@@ -69,7 +74,7 @@ final class JsonBinder {
                 .toList();
     }
 
-    private Object document(Class<?> type) throws IOException {
+    private Object document(Type type) throws IOException {
         try {
             parser.nextToken();
             Object value = value(type, "");
@@ -106,9 +111,16 @@ final class JsonBinder {
             Type[] arguments = generic.getActualTypeArguments();
             return generic.getRawType() == Map.class ? map(arguments[1], path) : list(arguments[0], path);
         }
-        Class<?> raw = (Class<?>) type;
+        if (type instanceof JsonType.ListOf list) {
+            return list(list.element(), path);
+        }
+        if (type instanceof JsonType.Struct) {
+            return fields(type, path);
+        }
+        Class<?> raw = type instanceof JsonType.Choice ? String.class : (Class<?>) type;
         if (raw.isRecord()) {
-            return record(raw, path);
+            Map<String, ?> values = fields(raw, path);
+            return construct(raw, Property.of(raw).stream().map(field -> values.get(field.name())).toArray());
         }
         JsonToken token = parser.currentToken();
         if (raw == boolean.class || raw == Boolean.class) {
@@ -164,7 +176,7 @@ final class JsonBinder {
         return Collections.unmodifiableMap(values);
     }
 
-    private Object record(Class<?> type, String path) throws IOException {
+    private Map<String, ?> fields(Type type, String path) throws IOException {
         expect(parser.currentToken() == JsonToken.START_OBJECT, path, "an object");
         List<Property> properties = Property.of(type);
         List<String> names = properties.stream().map(Property::name).toList();
@@ -176,15 +188,16 @@ final class JsonBinder {
                 throw new ApiException(
                         400, "unknown-field", "Unknown field " + ApiException.quote(field) + "; " + allowed, field);
             }
-            Type fieldType = properties.get(names.indexOf(name)).type().getType();
+            Type fieldType = properties.get(names.indexOf(name)).type();
             values.put(name, parser.currentToken() == JsonToken.VALUE_NULL ? null : value(fieldType, field));
         }
         for (Property property : properties) {
-            if (values.get(property.name()) == null && !property.isNullable()) {
+            if (values.get(property.name()) == null && !property.nullable()) {
                 throw ApiException.missing(child(path, property.name()));
             }
         }
-        return construct(type, names.stream().map(values::get).toArray());
+        values.values().removeIf(Objects::isNull);
+ return values;
     }
 
     /** Returns the name of the next field and moves to its value, or returns null at the end of the object. */

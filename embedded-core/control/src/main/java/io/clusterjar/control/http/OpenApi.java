@@ -102,7 +102,7 @@ public final class OpenApi {
             operation.set("parameters", parameters);
         }
         if (route.requestType() != null) {
-            boolean required = !Property.of(route.requestType()).stream().allMatch(Property::isNullable);
+            boolean required = !Property.of(route.requestType()).stream().allMatch(Property::nullable);
             content(operation.putObject("requestBody").put("required", required), Route.JSON)
                     .set("schema", schemas.of(route.requestType(), true));
         }

@@ -1,7 +1,9 @@
 package io.clusterjar.control.http;
 
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The declaration and handler of one route. Dispatch, validation and the OpenAPI document all derive from it.
  *
  * @param path a template such as {@code /v1/nodes/{node}/restart}
- * @param requestType the record of the request body, or null if the route takes none
+ * @param requestType the record or struct of the request body, or null if the route takes none
  * @param responseType the record of a JSON response or of one event, or null for text
  * @param serverWide true if the route does not take {@code ?deployment=demo}
  * @param slow true if the route can wait for a long time, and therefore counts against {@link Limits#waits}
@@ -21,7 +23,7 @@ public record Route(
         String summary,
         List<Parameter> query,
         int status,
-        @Nullable Class<?> requestType,
+        @Nullable Type requestType,
         @Nullable Class<?> responseType,
         List<String> mediaTypes,
         boolean serverWide,
@@ -126,6 +128,11 @@ public record Route(
                     request -> new Reply.Value(handler.apply(request, JsonBinder.bind(request.body(), body))));
         }
 
+        /** Completes a route that takes a struct and returns JSON. */
+        public <R> Route json(JsonType.Struct body, Class<R> response, BiFunction<Request, Map<?, ?>, R> handler) {
+            return build(body, response, List.of(JSON), request -> new Reply.Value(handler.apply(request, (Map<?, ?>) JsonBinder.bindType(request.body(), body))));
+        }
+
         /** Completes a route that returns text of one of the media types. */
         public Route text(List<String> mediaTypes, Function<Request, Reply.Text> handler) {
             return build(null, null, mediaTypes, handler::apply);
@@ -137,7 +144,7 @@ public record Route(
         }
 
         private Route build(
-                @Nullable Class<?> body,
+                @Nullable Type body,
                 @Nullable Class<?> response,
                 List<String> mediaTypes,
                 Function<Request, Reply> handler) {

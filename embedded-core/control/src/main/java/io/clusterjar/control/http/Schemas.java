@@ -4,20 +4,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.AnnotatedParameterizedType;
-import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Derives the JSON schemas of OpenAPI 3.1 from Java types. Each record becomes a named component. */
 final class Schemas {
-    private final Map<Class<?>, String> names = new HashMap<>();
+    private final Map<Type, String> names = new HashMap<>();
     private final Map<String, ObjectNode> components = new TreeMap<>();
 
     /** Returns the schemas of the records that have been referenced, by name. */
@@ -26,19 +23,31 @@ final class Schemas {
     }
 
     /**
-     * Returns the schema of a scalar, an enum or a record.
+     * Returns the schema of a type.
      *
      * @param request true if a record refuses unknown fields; a response can gain fields in any version
      */
-    ObjectNode of(Class<?> declared, boolean request) {
-        Class<?> type = MethodType.methodType(declared).wrap().returnType();
+    ObjectNode of(Type declared, boolean request) {
         ObjectNode schema = JsonNodeFactory.instance.objectNode();
-        if (type.isRecord()) {
-            return schema.put("$ref", "#/components/schemas/" + component(type, request));
+        if (declared instanceof JsonType.ListOf list) {
+            return schema.put("type", "array").set("items", of(list.element(), request));
         }
-        if (type.isEnum()) {
-            JsonBinder.names(type).forEach(schema.put("type", "string").putArray("enum")::add);
+        if (declared instanceof ParameterizedType generic) {
+            Type[] arguments = generic.getActualTypeArguments();
+            return generic.getRawType() == Map.class
+                    ? schema.put("type", "object").set("additionalProperties", of(arguments[1], request))
+                    : of(new JsonType.ListOf(arguments[0]), request);
+        }
+        if (declared instanceof JsonType.Choice choice) {
+            choice.names().forEach(schema.put("type", "string").putArray("enum")::add);
             return schema;
+        }
+        if (!(declared instanceof Class<?> plain) || plain.isRecord()) {
+            return schema.put("$ref", "#/components/schemas/" + component(declared, request));
+        }
+        Class<?> type = MethodType.methodType(plain).wrap().returnType();
+        if (type.isEnum()) {
+            return of(new JsonType.Choice(JsonBinder.names(type)), request);
         }
         if (type == Integer.class || type == Long.class) {
             return schema.put("type", "integer").put("format", type == Long.class ? "int64" : "int32");
@@ -56,33 +65,16 @@ final class Schemas {
         throw new IllegalArgumentException(declared + " has no JSON schema");
     }
 
-    private ObjectNode of(AnnotatedType type, boolean request) {
-        if (!(type instanceof AnnotatedParameterizedType generic)) {
-            return of((Class<?>) type.getType(), request);
-        }
-        Class<?> raw = (Class<?>) ((ParameterizedType) generic.getType()).getRawType();
-        AnnotatedType[] arguments = generic.getAnnotatedActualTypeArguments();
-        AnnotatedType element = arguments[arguments.length - 1];
-        ObjectNode values = of(element, request);
-        values = element.isAnnotationPresent(Nullable.class) ? orNull(values) : values;
-        ObjectNode schema = JsonNodeFactory.instance.objectNode();
-        if (Collection.class.isAssignableFrom(raw)) {
-            return schema.put("type", "array").set("items", values);
-        }
-        if (Map.class.isAssignableFrom(raw)) {
-            return schema.put("type", "object").set("additionalProperties", values);
-        }
-        throw new IllegalArgumentException(type + " has no JSON schema");
-    }
 
-    private String component(Class<?> record, boolean request) {
+    private String component(Type record, boolean request) {
         String known = names.get(record);
         if (known != null) {
             return known;
         }
-        String name = record.getSimpleName();
+        String simpleName = record instanceof JsonType.Struct struct ? struct.name() : ((Class<?>) record).getSimpleName();
+ String name = simpleName;
         for (int suffix = 2; components.containsKey(name); suffix++) {
-            name = record.getSimpleName() + suffix;
+            name = simpleName + suffix;
         }
         ObjectNode schema = JsonNodeFactory.instance.objectNode().put("type", "object");
         names.put(record, name);
@@ -91,7 +83,7 @@ final class Schemas {
         ObjectNode properties = schema.objectNode();
         for (Property property : Property.of(record)) {
             ObjectNode field = of(property.type(), request);
-            if (!property.isNullable()) {
+            if (!property.nullable()) {
                 required.add(property.name());
             } else if (!request && !property.omitted()) {
                 field = orNull(field);

@@ -1,18 +1,23 @@
 package io.clusterjar.control.operation;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterjar.ClusterNode;
 import io.clusterjar.Journal;
 import io.clusterjar.JournalEntry;
 import io.clusterjar.ReplyKind;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.RequestSource;
 import io.clusterjar.control.fault.Fields;
-import io.clusterjar.control.fault.RequestMatch;
 import io.clusterjar.control.http.Request;
 import io.clusterjar.control.http.Route;
 import io.clusterjar.control.session.ActionResult;
+import io.clusterjar.control.session.ApiException;
+import io.clusterjar.control.session.Session;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that start, read and stop the journal of client requests. */
@@ -26,7 +31,12 @@ final class JournalRoutes {
         CALLS
     }
 
-    record StartJournal(
+    enum Access {
+ READS,
+ WRITES
+ }
+
+ record StartJournal(
             @JsonPropertyDescription("Also adds each request to the timeline.") @Nullable
             Boolean showInTimeline) {}
 
@@ -101,7 +111,7 @@ final class JournalRoutes {
                         .json(StartJournal.class, ActionResult.class, JournalRoutes::start),
                 Route.get("/v1/journal", "Returns the recorded requests")
                         .query("commands", String.class, "Command names, separated by commas.")
-                        .query("access", RequestMatch.Access.class, "Commands that only read keys, or that may write.")
+                        .query("access", Access.class, "Commands that only read keys, or that may write.")
                         .query("key", String.class, "A glob that one of the keys matches.")
                         .query("argument", String.class, "A glob that one of the arguments matches, ignoring case.")
                         .query("nodes", String.class, "The receiving nodes, separated by commas.")
@@ -127,7 +137,7 @@ final class JournalRoutes {
     private static JournalPage read(Request request) {
         int limit = (int)
                 Fields.between("limit", request.query("limit", Integer.class).orElse(DEFAULT_LIMIT), 0, MAX_LIMIT);
-        RequestPattern pattern = match(request).toPattern(request.session(), "").value();
+        RequestPattern pattern = pattern(request);
         SessionJournal state = SessionJournal.of(request.session());
         Journal journal = state.journal();
         List<JournalEntry> found = Fields.attribute("commands", () -> switch (request.query("select", Selection.class)
@@ -143,22 +153,25 @@ final class JournalRoutes {
         return new JournalPage(state.isRecording(), found.size(), journal.droppedCount(), latest);
     }
 
-    private static RequestMatch match(Request request) {
-        return new RequestMatch(
-                list(request, "commands"),
-                request.query("access", RequestMatch.Access.class).orElse(null),
-                request.query("key", String.class).orElse(null),
-                request.query("argument", String.class).orElse(null),
-                list(request, "nodes"),
-                request.query("client", String.class).orElse(null),
-                request.query("clientName", String.class).orElse(null),
-                null,
-                null);
+    private static RequestPattern pattern(Request request) {
+        Session session = request.session();
+        RequestPattern pattern = request.query("access", Access.class).map(access -> access == Access.READS ? RequestPattern.reads() : RequestPattern.writes()).orElse(RequestPattern.anyRequest());
+        pattern = narrow(request, pattern, "commands", (all, text) -> {
+            if (request.query("access", Access.class).isPresent()) {
+                throw ApiException.invalid("access", "access cannot be combined with `commands`");
+            }
+            String[] names = text.split(",", -1);
+            return RequestPattern.command(names[0], Arrays.copyOfRange(names, 1, names.length));
+        });
+        pattern = narrow(request, pattern, "key", RequestPattern::key);
+        pattern = narrow(request, pattern, "argument", RequestPattern::with);
+        pattern = narrow(request, pattern, "clientName", RequestPattern::fromClient);
+        pattern = narrow(request, pattern, "client", (all, name) -> all.from(session.client("client", name)));
+        return narrow(request, pattern, "nodes", (all, names) -> all.on(Stream.of(names.split(",", -1)).map(name -> session.node("nodes", name)).toArray(ClusterNode[]::new)));
     }
 
-    private static @Nullable List<String> list(Request request, String name) {
-        return request.query(name, String.class)
-                .map(text -> List.of(text.split(",", -1)))
-                .orElse(null);
+    private static RequestPattern narrow(Request request, RequestPattern pattern, String name, BiFunction<RequestPattern, String, RequestPattern> filter) {
+        return request.query(name, String.class).map(text -> Fields.attribute(name, () -> filter.apply(pattern, Fields.text(name, text)))).orElse(pattern);
     }
+
 }

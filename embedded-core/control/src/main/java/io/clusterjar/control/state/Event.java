@@ -2,7 +2,6 @@ package io.clusterjar.control.state;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterjar.TimelineEvent;
-import io.clusterjar.control.fault.FaultDescriptions;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +53,7 @@ record Event(
     /** Names a fault by the ID with which it can be healed. The timeline numbers network faults separately. */
     private static String text(TimelineEvent event, Map<String, Object> fields) {
         String fault = fields.containsKey("faultId") ? "fault " + fields.get("faultId") : "network outage";
-        String what = FaultDescriptions.shorten(String.valueOf(fields.get("what")));
+        String what = String.valueOf(fields.get("what"));
         return switch (event.kind()) {
             case "fault-begun" -> fault + " begins: " + what;
             case "fault-ended" -> fault + " ends, " + fields.get("stopped") + " packets blocked: " + what;
