@@ -21,7 +21,9 @@ final class Commands {
     static final List<Group> GROUPS = List.of(
             new Group("Run", List.of("up", "down", "demo", "simulate", "server")),
             new Group("Inspect", List.of("status", "faults", "events", "timeline", "lost-writes", "export-test")),
-            new Group("Inject faults", List.of("inject", "partition", "isolate", "latency", "crash", "pause", "chaos", "heal")),
+            new Group(
+                    "Inject faults",
+                    List.of("inject", "partition", "isolate", "latency", "crash", "pause", "chaos", "heal")),
             new Group("Operate", List.of("stop", "restart", "resume", "failover", "reshard", "reset")),
             new Group("Control time", List.of("clock", "advance", "await")),
             new Group("Act as a client", List.of("client", "write", "exec")),

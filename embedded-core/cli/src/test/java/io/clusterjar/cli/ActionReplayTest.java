@@ -58,6 +58,9 @@ class ActionReplayTest {
             POST /v1/nodes/node-5/restart {'version':'redis-7.4'}
             POST /v1/nodes/node-5/stop {}
             POST /v1/reset {}
+            POST /v1/chaos {'text':'@1h+1s pause node-4; @2h+1s crash master(k)','seed':2,'duration':'3h'}
+            POST /v1/connections/reset {'a':['*']}
+            DELETE /v1/chaos
             PUT /v1/clock {'frozen':true}
             POST /v1/clock/advance {'duration':'1500ms'}
             PUT /v1/clock {'frozen':false}
@@ -96,14 +99,11 @@ class ActionReplayTest {
                             "client",
                             "write",
                             "exec",
-                            "partition",
-                            "isolate",
-                            "latency",
+                            "inject",
+                            "chaos",
                             "api",
                             "heal",
-                            "pause",
                             "resume",
-                            "crash",
                             "await",
                             "restart",
                             "stop",
@@ -161,7 +161,7 @@ class ActionReplayTest {
     }
 
     /** Splits a line like a POSIX shell. */
-    private static List<String> split(String line) {
+    static List<String> split(String line) {
         return new ArrayList<>(SHELL_WORD
                 .matcher(line)
                 .results()

@@ -62,7 +62,7 @@ class RemoteCommandsTest {
     @Test
     void shouldInjectAndHealFaultsWhenTheirCommandsRun() {
         assertThat(run("partition node-1,node-4 node-2 --one-way --planes bus").succeeds())
-                .startsWith("Partitioned node-1")
+                .startsWith("Injected partition node-1,node-4 node-2 oneWay=true planes=bus")
                 .endsWith("(fault 1)\n")
                 .hasLineCount(1);
         ActiveFault partition = cluster.activeFaults().get(0);
@@ -83,6 +83,23 @@ class RemoteCommandsTest {
         assertThat(cluster.activeFaults()).isEmpty();
         assertThat(cluster.node("node-6").version()).isEqualTo(ServerVersion.REDIS_7_4);
         assertThat(run("faults").succeeds()).isEqualTo("No active faults\n");
+    }
+
+    @Test
+    void shouldPassEveryOptionWhenAShortFormInjectsAFault() {
+        run("isolate node-1 node-2,node-3 --mode hold").succeeds();
+        run("latency 1s node-1 node-4 --jitter 5ms --one-way").succeeds();
+        run("pause node-4 --for 1h").succeeds();
+        run("crash node-5 --power-loss").succeeds();
+
+        assertThat(cluster.activeFaults())
+                .extracting(ActiveFault::description)
+                .containsExactly(
+                        "isolate node-1,node-2,node-3 mode=hold",
+                        "latency node-1 node-4 latency=1s jitter=5ms oneWay=true",
+                        "pause node-4 duration=1h",
+                        "crash node-5 powerLoss=true");
+        assertThat(run("inject full-disk node-1,node-2").succeeds()).endsWith("(faults 5, 6)\n");
     }
 
     @Test
@@ -242,9 +259,9 @@ class RemoteCommandsTest {
         """
         isolate node-9                           | ENDPOINT "node-9" is not one of
         isolate `a`                              | ENDPOINT "`a`" is not one of
-        isolate node-1 --mode soft               | --mode "soft" is not one of
-        isolate node-1 --planes x                | --planes "x" is not one of
-        partition node-1 node-1                  | C,D contains node-1, which is also in A,B;
+        isolate node-1 --mode soft               | --mode soft must be one of [hold, blackhole, reset]
+        isolate node-1 --planes x                | --planes x must be one of
+        partition node-1 node-1                  | C,D is invalid: node-1 is on both sides
         latency 200 node-1                       | DURATION
         pause node-1 --for 0s                    | --for 0s must be
         heal 99                                  | ID 99 is not an active fault
@@ -263,6 +280,9 @@ class RemoteCommandsTest {
         client a.b                               | CLIENT "a.b" must be
         timeline --format html --width 90        | --width 90 requires --format text
         chaos standard --speed 0                 | --speed 0.0 must be
+        inject crash node-9                      | FAULT "node-9" is not one of
+        inject latency node-1 latency=5          | FAULT is invalid: latency=5 needs a unit
+        inject isolate client(nobody)            | FAULT names the client "nobody", which does not exist
         chaos nonsense                           | PLAN is invalid
         api POST /v1/clock/advance {}            | duration is required
         """.lines().map(line -> line.split(" +\\| ")).forEach(row -> {

@@ -61,7 +61,15 @@ public record RequestFaults(Deployment deployment) {
                 Set.copyOf(NetworkFaults.endpoints(fault.selector("nodes")).names()));
     }
 
-    public DefaultRequestFault inject(FaultValue fault) {
+    /** Injects a fault. It is listed with the spelling of commands and error codes that the Java API gives it. */
+    public DefaultRequestFault inject(FaultValue given) {
+        FaultValue fault = given.with("commands", matchOf(filterOf(given), 1, 1).get("commands"));
+        if (fault.has("error")) {
+            String error = fault.text("error");
+            fault = fault.with(
+                    "error",
+                    RequestParameters.standardError(error).map(RedisError::name).orElse(error));
+        }
         return inject(fault, actionOf(fault));
     }
 

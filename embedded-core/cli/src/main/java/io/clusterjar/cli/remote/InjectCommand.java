@@ -37,7 +37,11 @@ final class InjectCommand extends JsonCommand {
         List<String> lines = new ArrayList<>(List.of("", "Kinds:"));
         for (FaultType type : FaultTable.all()) {
             if (type.isInjectable()) {
-                lines.add("  " + type.name() + type.parameters().stream().filter(parameter -> !parameter.name().equals("java")).map(parameter -> " " + usage(parameter)).collect(Collectors.joining()));
+                lines.add("  " + type.name()
+                        + type.parameters().stream()
+                                .filter(parameter -> !parameter.name().equals("java"))
+                                .map(parameter -> " " + usage(parameter))
+                                .collect(Collectors.joining()));
                 lines.add("      " + type.summary());
             }
         }
@@ -51,8 +55,12 @@ final class InjectCommand extends JsonCommand {
     }
 
     private static String usage(Parameter parameter) {
-        String value = parameter.choiceNames().isEmpty() ? parameter.type().name() : String.join(parameter.isList() ? "," : "|", parameter.choiceNames());
-        String usage = parameter.isPositional() ? parameter.name().toUpperCase(Locale.ROOT) : parameter.name() + "=" + (parameter.type() == Parameter.Type.BOOLEAN ? "true" : value);
+        String value = parameter.choiceNames().isEmpty()
+                ? parameter.type().name()
+                : String.join(parameter.isList() ? "," : "|", parameter.choiceNames());
+        String usage = parameter.isPositional()
+                ? parameter.name().toUpperCase(Locale.ROOT)
+                : parameter.name() + "=" + (parameter.type() == Parameter.Type.BOOLEAN ? "true" : value);
         return parameter.isRequired() ? usage : "[" + usage + "]";
     }
 
@@ -61,14 +69,17 @@ final class InjectCommand extends JsonCommand {
         StringJoiner fault = new StringJoiner(" ");
         for (String word : text) {
             Matcher option = UNQUOTED.matcher(word);
-            fault.add(option.matches() ? option.group(1) + "=\"" + option.group(2).replace("\\", "\\\\") + '"' : word);
+            fault.add(
+                    option.matches() ? option.group(1) + "=\"" + option.group(2).replace("\\", "\\\\") + '"' : word);
         }
         return api.post("/v1/faults", Json.object().put("text", fault.toString()));
     }
 
     @Override
     String summary(JsonNode response) {
-        List<String> ids = response.hasNonNull("fault") ? List.of() : response.path("faults").findValuesAsText("id");
+        List<String> ids = response.hasNonNull("fault")
+                ? List.of()
+                : response.path("faults").findValuesAsText("id");
         return super.summary(response) + (ids.isEmpty() ? "" : " (faults " + String.join(", ", ids) + ")");
     }
 }

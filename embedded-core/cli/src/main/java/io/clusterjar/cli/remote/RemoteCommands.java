@@ -24,9 +24,9 @@ public final class RemoteCommands {
         CommandSpec spec = CommandSpec.wrapWithoutInspection(call).addMixin(name, annotated);
         spec.parser().allowOptionsAsOptionParameters(true); // a key may look like an option
         if (command instanceof InjectCommand) {
- spec.usageMessage().footer(InjectCommand.footer());
- }
- return spec;
+            spec.usageMessage().footer(InjectCommand.footer());
+        }
+        return spec;
     }
 
     private static RemoteCommand create(String name) {
@@ -34,7 +34,7 @@ public final class RemoteCommands {
             case "status" -> new StatusCommand();
             case "api" -> new ApiCommand();
             case "inject" -> new InjectCommand();
- case "partition" -> new FaultCommands.Partition();
+            case "partition" -> new FaultCommands.Partition();
             case "isolate" -> new FaultCommands.Isolate();
             case "latency" -> new FaultCommands.Latency();
             case "crash" -> new FaultCommands.Crash();

@@ -125,7 +125,8 @@ final class ReportCommands {
         void print(JsonNode response, PrintStream out) {
             JsonNode writes = response.path("writes");
             if (!writes.isEmpty()) {
-                Table table = new Table().row("ACKNOWLEDGED", "DISCARDED", "CLIENT", "NODE", "CAUSE", "PERMITTED", "REQUEST");
+                Table table =
+                        new Table().row("ACKNOWLEDGED", "DISCARDED", "CLIENT", "NODE", "CAUSE", "PERMITTED", "REQUEST");
                 for (JsonNode write : writes) {
                     table.row(
                             Text.seconds(write.path("acknowledgedAtMs").asDouble()),
@@ -133,7 +134,7 @@ final class ReportCommands {
                             write.path("client").asText("-"),
                             write.path("node").asText("-"),
                             write.path("cause").asText(),
- write.path("permitted").asBoolean() ? "yes" : "no",
+                            write.path("permitted").asBoolean() ? "yes" : "no",
                             write.path("request").asText());
                 }
                 table.print(out);

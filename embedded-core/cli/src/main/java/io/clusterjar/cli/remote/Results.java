@@ -11,8 +11,8 @@ final class Results {
         String verb = description.split(" ", 2)[0];
         String rest = description.substring(verb.length());
         return switch (verb) {
-            case  "Fail", "Heal", "Inject",  "Restart", "Start", "Wait" -> verb + "ed" + rest;
-            case "Advance", "Delete",  "Migrate",  "Place", "Resume" -> verb + "d" + rest;
+            case "Fail", "Heal", "Inject", "Restart", "Start", "Wait" -> verb + "ed" + rest;
+            case "Advance", "Delete", "Migrate", "Place", "Resume" -> verb + "d" + rest;
             case "Freeze", "Unfreeze" -> verb.replace("eeze", "oze") + rest;
             case "Hold" -> "Held" + rest;
             case "Stop" -> "Stopped" + rest;

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Routes that start, show and stop a fault plan. */
 public final class ChaosRoutes {
-    
 
     record StartChaos(
             @JsonPropertyDescription("The steps of a plan, or a mix such as standard.")
@@ -59,7 +58,8 @@ public final class ChaosRoutes {
             @JsonPropertyDescription("The recorded action, if the request started the plan.") @Nullable
             Action action) {}
 
-    private record Start(StartChaos settings, Set<Trait> traits, Code.@Nullable Variable variable) implements Operation {
+    private record Start(StartChaos settings, Set<Trait> traits, Code.@Nullable Variable variable)
+            implements Operation {
         @Override
         public Forms render() {
             Code spec = Code.of("$.of($)", ChaosSpec.class, settings.text());
@@ -76,8 +76,6 @@ public final class ChaosRoutes {
                             .text(),
                     variable == null ? java.plus(";") : java.assignTo(Chaos.class, variable));
         }
-
-        
     }
 
     private ChaosRoutes() {}
@@ -104,20 +102,24 @@ public final class ChaosRoutes {
             }
             plan.steps().forEach(step -> step.fault().clientNames().forEach(name -> session.client("text", name)));
         }
-        String text = Fields.text("text", String.join("; ", source.toString().lines().toList()), Fields.MAX_PLAN_CHARS);
- ChaosSpec spec = settings(ChaosSpec.of(source), body);
+        String text =
+                Fields.text("text", String.join("; ", source.toString().lines().toList()), Fields.MAX_PLAN_CHARS);
+        ChaosSpec spec = settings(ChaosSpec.of(source), body);
         FaultRoutes.requireCapacity(session);
         running(session).ifPresent(other -> {
             throw ApiException.conflict("Another plan is running as fault " + other.id() + "; stop it first");
         });
         Chaos chaos = Fields.attribute("text", () -> session.deployment().chaos(spec));
         FaultView view = FaultView.of(session.deployment(), chaos);
-        
+
         StartChaos settings = new StartChaos(text, body.seed(), body.duration(), body.speed());
         // Steps resolve their selectors when they start, so another run can hit other nodes.
         Set<Trait> traits = EnumSet.of(Trait.RANDOM);
         chaos.plan().steps().forEach(step -> traits.addAll(Injection.traitsOf(FaultValue.of(step.fault()))));
-        return result(session, chaos, session.actions().add(new Start(settings, traits, view == null ? null : view.variable())));
+        return result(
+                session,
+                chaos,
+                session.actions().add(new Start(settings, traits, view == null ? null : view.variable())));
     }
 
     private static ChaosSpec settings(ChaosSpec defaults, StartChaos body) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * description, because its ID can differ in a replay.
  *
  * @param fault the fault before the call
- 
+ *
  * @param type the type that declares the method
  * @param step the step to which a migration advances
  */
@@ -52,7 +52,8 @@ record FaultCall(
     public Forms render() {
         Code call = Code.of("").call(method.java, step == null ? List.of() : step);
         Code lookup = Code.of(
-                "#.activeFaults().stream().filter(active -> active.description().equals($)).findFirst()", fault.description());
+                "#.activeFaults().stream().filter(active -> active.description().equals($)).findFirst()",
+                fault.description());
         lookup = type == Fault.class ? lookup : lookup.plus(".flatMap(active -> active.as($.class))", type);
         Code java = Code.of(
                 "$;",

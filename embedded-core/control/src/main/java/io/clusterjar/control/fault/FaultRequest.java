@@ -44,7 +44,9 @@ final class FaultRequest {
         Map<String, List<Endpoint>> named = new HashMap<>();
         fault.arguments().forEach((name, value) -> {
             List<Selector> parts = value instanceof Selector selector ? singles(selector) : List.of();
-            List<Endpoint> endpoints = parts.stream().flatMap(part -> endpoint(field(name), part).stream()).toList();
+            List<Endpoint> endpoints = parts.stream()
+                    .flatMap(part -> endpoint(field(name), part).stream())
+                    .toList();
             if (!parts.isEmpty() && endpoints.size() == parts.size()) {
                 named.put(name, endpoints);
             }
@@ -69,7 +71,8 @@ final class FaultRequest {
                 throw ApiException.missing(field);
             }
             boolean named = message.startsWith(e.parameter() + "=") || message.startsWith(e.parameter() + " cannot");
-            throw ApiException.invalid(field, field + (named ? message.substring(e.parameter().length()) : " is invalid: " + message));
+            throw ApiException.invalid(
+                    field, field + (named ? message.substring(e.parameter().length()) : " is invalid: " + message));
         }
     }
 
@@ -83,15 +86,18 @@ final class FaultRequest {
         }
         String text = Fields.text("text", (String) body.get("text"), Fields.MAX_PLAN_CHARS);
         FaultValue fault = Fields.attribute("text", () -> FaultSyntax.parse(text));
- requireInjectable(fault.type());
- Fields.text("text", fault.toString(), Fields.MAX_PLAN_CHARS); // escapes can make it longer
- return fault;
+        requireInjectable(fault.type());
+        Fields.text("text", fault.toString(), Fields.MAX_PLAN_CHARS); // escapes can make it longer
+        return fault;
     }
 
     private FaultValue fromFields() {
         FaultType type = FaultTable.named((String) ApiException.require(body.get("kind"), "kind"));
         requireInjectable(type);
-        List<String> allowed = type.parameters().stream().map(parameter -> parameter.group().isEmpty() ? parameter.name() : parameter.group()).distinct().toList();
+        List<String> allowed = type.parameters().stream()
+                .map(parameter -> parameter.group().isEmpty() ? parameter.name() : parameter.group())
+                .distinct()
+                .toList();
         for (Object field : body.keySet()) {
             if (!field.equals("kind") && !allowed.contains(field.toString())) {
                 throw Fields.notApplicable(field.toString(), type.name() + ", which takes " + Fields.mention(allowed));
@@ -119,8 +125,12 @@ final class FaultRequest {
 
     private void requireInjectable(FaultType type) {
         if (!type.isInjectable()) {
-            throw ApiException.invalid(field("kind"), field("kind") + "=" + type.name() + " is only listed here; start it with "
-                + (type.target() == Target.PLAN ? "POST /v1/chaos or the chaos command" : "POST /v1/reshard or the reshard command"));
+            throw ApiException.invalid(
+                    field("kind"),
+                    field("kind") + "=" + type.name() + " is only listed here; start it with "
+                            + (type.target() == Target.PLAN
+                                    ? "POST /v1/chaos or the chaos command"
+                                    : "POST /v1/reshard or the reshard command"));
         }
     }
 
@@ -131,7 +141,9 @@ final class FaultRequest {
             return Fields.list(field, values, name -> selector(field, name.toString()));
         }
         Fields.text(field, values.stream().map(String::valueOf).collect(Collectors.joining(",")));
-        return parameter.type() == Parameter.Type.DURATION && value instanceof String text ? Durations.parseSigned(field, text) : value;
+        return parameter.type() == Parameter.Type.DURATION && value instanceof String text
+                ? Durations.parseSigned(field, text)
+                : value;
     }
 
     /** In the fields of a link fault, {@code *} selects one direction between all clients and all servers. */
@@ -140,7 +152,9 @@ final class FaultRequest {
         if (clients != null) {
             String servers = clients.equals("a") ? "b" : "a";
             if (arguments.containsKey(servers) || Objects.equals(arguments.get("oneWay"), false)) {
-                throw Fields.notApplicable(arguments.containsKey(servers) ? servers : "oneWay", "`" + clients + "=*`, which selects one direction between all clients and all servers");
+                throw Fields.notApplicable(
+                        arguments.containsKey(servers) ? servers : "oneWay",
+                        "`" + clients + "=*`, which selects one direction between all clients and all servers");
             }
             arguments.putAll(Map.of(servers, Selector.all(), "oneWay", true));
         } else if (!arguments.containsKey("a") && arguments.containsKey("b")) {
@@ -155,7 +169,8 @@ final class FaultRequest {
         if (name.equals(ActiveFault.ALL_CLIENTS)) {
             return Selector.Group.CLIENTS;
         }
-        boolean isGroup = Stream.of(Selector.Group.values()).anyMatch(group -> group.toString().equals(name))
+        boolean isGroup = Stream.of(Selector.Group.values())
+                        .anyMatch(group -> group.toString().equals(name))
                 && session.clientViews().stream().noneMatch(view -> view.name().equals(name));
         if (isGroup || name.endsWith(")")) {
             return Fields.attribute(field, () -> Selector.parse(Fields.text(field, name)));
@@ -166,11 +181,17 @@ final class FaultRequest {
 
     private static List<Selector> singles(Selector selector) {
         if (selector instanceof Selector.Several several) {
-            return several.parts().stream().flatMap(part -> singles(part).stream()).toList();
+            return several.parts().stream()
+                    .flatMap(part -> singles(part).stream())
+                    .toList();
         } else if (selector instanceof Selector.Nodes nodes) {
             return nodes.indices().stream().map(index -> Selector.nodes(index)).toList();
         }
-        return selector instanceof Selector.Sentinels sentinels ? sentinels.indices().stream().map(index -> Selector.sentinels(index)).toList() : List.of(selector);
+        return selector instanceof Selector.Sentinels sentinels
+                ? sentinels.indices().stream()
+                        .map(index -> Selector.sentinels(index))
+                        .toList()
+                : List.of(selector);
     }
 
     /** Returns the endpoint that a selector names, or empty for one that selects by role. */
@@ -178,7 +199,9 @@ final class FaultRequest {
         if (single instanceof Selector.Client client) {
             return Optional.of(session.client(field, client.name()));
         }
-        boolean isName = single instanceof Selector.Nodes || single instanceof Selector.Sentinels || single instanceof Selector.Proxy;
+        boolean isName = single instanceof Selector.Nodes
+                || single instanceof Selector.Sentinels
+                || single instanceof Selector.Proxy;
         return isName ? Optional.of(session.server(field, single.toString())) : Optional.empty();
     }
 }

@@ -41,15 +41,18 @@ public final class FaultRoutes {
             List<FaultView> faults) {}
 
     record FaultResult(
-            @JsonPropertyDescription("The fault.")
-            @Nullable
-            FaultView fault,
+            @JsonPropertyDescription("The fault.") @Nullable FaultView fault,
 
             @JsonPropertyDescription("The recorded action.") Action action) {}
 
     record Injected(
-            @JsonPropertyDescription("The fault. Null if it has ended, has restored a default, or is one per node.") @Nullable FaultView fault,
-            @JsonPropertyDescription("The new active faults of this kind.") List<FaultView> faults,
+            @JsonPropertyDescription("The fault. Null if it has ended, has restored a default, or is one per node.")
+            @Nullable
+            FaultView fault,
+
+            @JsonPropertyDescription("The new active faults of this kind.")
+            List<FaultView> faults,
+
             @JsonPropertyDescription("The recorded action.") Action action) {}
 
     record AdvanceMigration(
@@ -67,8 +70,6 @@ public final class FaultRoutes {
             return Set.of(Trait.PREDICTABLE);
         }
     }
-
-
 
     private FaultRoutes() {}
 
@@ -90,7 +91,8 @@ public final class FaultRoutes {
                 Route.post("/v1/faults", "Injects a fault")
                         .created()
                         .json(FaultKinds.request(), Injected.class, (request, body) -> inject(request.session(), body)),
-                Route.get("/v1/fault-kinds", "Lists the kinds of fault with their parameters").json(FaultKinds.KindList.class, request -> FaultKinds.list()),
+                Route.get("/v1/fault-kinds", "Lists the kinds of fault with their parameters")
+                        .json(FaultKinds.KindList.class, request -> FaultKinds.list()),
                 Route.delete("/v1/faults", "Heals all faults and restarts stopped nodes; keeps the clock's settings")
                         .json(ActionResult.class, request -> healAll(request.session())),
                 Route.get("/v1/faults/{id}", "Returns an active fault")
@@ -112,7 +114,10 @@ public final class FaultRoutes {
                                 FaultResult.class,
                                 request -> emptyHold(request, HeldMessages::discard, FaultCall.Method.DISCARD)),
                 Route.post("/v1/connections/reset", "Resets the open connections on some links")
-                        .json(LinkSelection.class, ActionResult.class, (request, links) -> links.reset(request.session())));
+                        .json(
+                                LinkSelection.class,
+                                ActionResult.class,
+                                (request, links) -> links.reset(request.session())));
     }
 
     private static Injected inject(Session session, Map<?, ?> body) {
@@ -120,22 +125,31 @@ public final class FaultRoutes {
         FaultRequest request = new FaultRequest(session, body);
         Injection injection = request.resolve();
         FaultValue fault = injection.fault();
-        RedisDeployment deployment = fault.type().needsCluster() ? session.cluster("The fault " + fault.type().name()) : session.deployment();
+        RedisDeployment deployment = fault.type().needsCluster()
+                ? session.cluster("The fault " + fault.type().name())
+                : session.deployment();
         for (Endpoint node : injection.endpoints("node")) {
             if (fault.kind() == ActiveFault.Kind.CRASH && ((ServerNode) node).state() == NodeState.DOWN) {
                 throw ApiException.conflict(node.name() + " is already down");
             }
         }
-        long lastId = deployment.activeFaults().stream().mapToLong(ActiveFault::id).max().orElse(0);
+        long lastId = deployment.activeFaults().stream()
+                .mapToLong(ActiveFault::id)
+                .max()
+                .orElse(0);
         Fault injected = request.attribute(() -> deployment.inject(fault.spec()));
         if (fault.type().target() == Target.CLUSTER_CLOCK) { // these belong to the clock resource
-            ClockChange change = fault.has("factor") ? new ClockChange(null, fault.number("factor")) : new ClockChange(true, null);
+            ClockChange change =
+                    fault.has("factor") ? new ClockChange(null, fault.number("factor")) : new ClockChange(true, null);
             return new Injected(null, List.of(), session.actions().add(change));
         }
         FaultView view = FaultView.of(deployment, injected);
         return new Injected(
                 view,
-                FaultView.listed(deployment).filter(active -> active.id() > lastId && active.kind() == fault.kind()).map(FaultView::of).toList(),
+                FaultView.listed(deployment)
+                        .filter(active -> active.id() > lastId && active.kind() == fault.kind())
+                        .map(FaultView::of)
+                        .toList(),
                 session.actions().add(new Injection(fault, injection.named(), view == null ? null : view.variable())));
     }
 
@@ -202,7 +216,6 @@ public final class FaultRoutes {
         Action action = request.session().actions().add(new FaultCall(method, fault, HeldMessages.class, null));
         return new FaultResult(FaultView.of(fault), action);
     }
-
 
     private static ActiveFault find(Request request) {
         long id = request.pathLong("id");

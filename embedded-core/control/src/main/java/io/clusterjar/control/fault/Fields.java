@@ -18,9 +18,9 @@ public final class Fields {
     public static final int MAX_TEXT_CHARS = 4096;
 
     /** The length of a fault or plan in the text form. It must fit into one Java string literal. */
- public static final int MAX_PLAN_CHARS = 20_000;
+    public static final int MAX_PLAN_CHARS = 20_000;
 
- /** The number of elements of a list. */
+    /** The number of elements of a list. */
     public static final int MAX_ELEMENTS = 1024;
 
     /** The highest speed of the clock. */
@@ -109,7 +109,6 @@ public final class Fields {
         }
         return number;
     }
-
 
     /** Returns a required number above 0 and up to {@code max}. */
     public static double factor(String field, @Nullable Double value, int max) {

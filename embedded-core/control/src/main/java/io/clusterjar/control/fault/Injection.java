@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param named the endpoints of each argument that consists only of names
  * @param variable the variable of the result, or null if that is not one active fault
  */
-record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Nullable Variable variable) implements Operation {
+record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Nullable Variable variable)
+        implements Operation {
     private static final Code NETWORK = Code.of("#.network()");
 
     /** The methods of {@code RequestPattern} and {@code When} whose names differ from those of their parameters. */
@@ -58,19 +59,24 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
     public Forms render() {
         Optional<Code> call = call();
         // The endpoints are not printed, but the export must know that the statement needs them.
-        Code java = call.orElseGet(() -> Code.of("#.inject($.parse($))", FaultSpec.class, fault.toString(), List.copyOf(named.values())));
+        Code java = call.orElseGet(
+                () -> Code.of("#.inject($.parse($))", FaultSpec.class, fault.toString(), List.copyOf(named.values())));
         boolean holds = fault.kind() == Kind.HOLD_MESSAGES;
         java = holds && call.isEmpty() && variable != null ? Code.of("($) $", HeldMessages.class, java) : java;
         return new Forms(
                 "Inject " + fault,
-                CommandLine.of("inject").arguments(FaultSyntax.split(fault.toString(), " ")).text(),
+                CommandLine.of("inject")
+                        .arguments(FaultSyntax.split(fault.toString(), " "))
+                        .text(),
                 variable == null ? java.plus(";") : java.assignTo(holds ? HeldMessages.class : Fault.class, variable));
     }
 
     @Override
     public Set<Trait> traits() {
         Set<Trait> traits = traitsOf(fault);
-        if (call().isPresent() && traits.isEmpty() && (fault.type().target() == Target.PARTITION || fault.kind() == Kind.CRASH)) {
+        if (call().isPresent()
+                && traits.isEmpty()
+                && (fault.type().target() == Target.PARTITION || fault.kind() == Kind.CRASH)) {
             traits.add(Trait.PREDICTABLE);
         }
         return traits;
@@ -122,7 +128,8 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
             Object value = fault.arguments().get(parameter.name());
             if (value instanceof Selector) {
                 return one(parameter.name()).map(other -> receiver.call(method, other));
-            } else if (fault.isSet(parameter.name()) || (value != null && !value.equals(false) && !value.equals(Duration.ZERO))) {
+            } else if (fault.isSet(parameter.name())
+                    || (value != null && !value.equals(false) && !value.equals(Duration.ZERO))) {
                 arguments.add(parameter.name().equals("powerLoss") ? CrashMode.POWER_LOSS : value);
             }
         }
@@ -148,7 +155,8 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
         if (sides.equals(List.of(Selector.all(), Selector.rest())) && !oneWay) {
             return Optional.of(narrow(NETWORK.call("allLinks"), false));
         } else if (sides.containsAll(List.of(Selector.all(), Selector.Group.CLIENTS)) && oneWay) {
-            return Optional.of(narrow(NETWORK.call(sides.get(0) == Selector.all() ? "repliesToClients" : "requestsFromClients"), false));
+            return Optional.of(narrow(
+                    NETWORK.call(sides.get(0) == Selector.all() ? "repliesToClients" : "requestsFromClients"), false));
         } else if (named.containsKey("a") && sides.get(1) == Selector.rest()) {
             return Optional.of(narrow(NETWORK.call("linksOf", endpoints("a")), true));
         } else if (named.containsKey("a") && named.containsKey("b")) {
@@ -166,7 +174,11 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
     }
 
     private static List<?> groups(List<List<Endpoint>> sides) {
-        return sides.stream().allMatch(side -> side.size() == 1) ? sides : sides.stream().map(side -> Code.of("$.of($)", List.class, side)).toList();
+        return sides.stream().allMatch(side -> side.size() == 1)
+                ? sides
+                : sides.stream()
+                        .map(side -> Code.of("$.of($)", List.class, side))
+                        .toList();
     }
 
     private Optional<Code> messages() {
@@ -183,17 +195,29 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
         for (String name : List.of("key", "argument", "nodes", "client", "clientName", "first", "nth")) {
             if (fault.isSet(name)) {
                 Object value = fault.get(name, Object.class);
-                for (Object each : value instanceof List<?> globs ? globs : List.of(named.containsKey(name) ? endpoints(name) : value)) {
+                for (Object each : value instanceof List<?> globs
+                        ? globs
+                        : List.of(named.containsKey(name) ? endpoints(name) : value)) {
                     pattern = pattern.call(REQUEST_METHODS.getOrDefault(name, name), each);
                 }
             }
         }
-        String effect = fault.type().ownParameters().stream().map(Parameter::name).filter(fault::has).findFirst().orElseThrow();
+        String effect = fault.type().ownParameters().stream()
+                .map(Parameter::name)
+                .filter(fault::has)
+                .findFirst()
+                .orElseThrow();
         Object value = fault.get(effect, Object.class);
         Code when = Code.of("#.when($)", pattern);
         String method = REQUEST_METHODS.getOrDefault(effect, effect);
-        Optional<Code> call = switch (effect) {
-                    case "error" -> Optional.of(when.call(method, RequestParameters.standardError((String) value).map(Object.class::cast).orElse(value)));
+        Optional<Code> call =
+                switch (effect) {
+                    case "error" ->
+                        Optional.of(when.call(
+                                method,
+                                RequestParameters.standardError((String) value)
+                                        .map(Object.class::cast)
+                                        .orElse(value)));
                     case "reply" -> Optional.of(when.plus(value.equals("ok") ? ".answerOk()" : ".answer(null)"));
                     case "array" -> Optional.of(when.plus(".answer($.of($))", List.class, value));
                     case "moved", "ask" -> one(effect).map(node -> when.call(method, node));
@@ -203,11 +227,15 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
     }
 
     private Optional<Endpoint> one(String parameter) {
-        return endpoints(parameter).size() == 1 ? Optional.of(endpoints(parameter).get(0)) : Optional.empty();
+        return endpoints(parameter).size() == 1
+                ? Optional.of(endpoints(parameter).get(0))
+                : Optional.empty();
     }
 
     /** Returns true if an argument has its default or names only Redis nodes. */
     private boolean isRedisNodes(String parameter) {
-        return !fault.isSet(parameter) || (named.containsKey(parameter) && endpoints(parameter).stream().allMatch(ClusterNode.class::isInstance));
+        return !fault.isSet(parameter)
+                || (named.containsKey(parameter)
+                        && endpoints(parameter).stream().allMatch(ClusterNode.class::isInstance));
     }
 }

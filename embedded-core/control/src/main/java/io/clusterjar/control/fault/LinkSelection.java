@@ -36,7 +36,8 @@ record LinkSelection(
     private record Reset(LinkSelection selection, Code links) implements Operation {
         @Override
         public Forms render() {
-            return new Forms("Reset connections", Json.cli("POST", "/v1/connections/reset", selection), links.plus(".reset();"));
+            return new Forms(
+                    "Reset connections", Json.cli("POST", "/v1/connections/reset", selection), links.plus(".reset();"));
         }
     }
 
@@ -50,9 +51,13 @@ record LinkSelection(
         fields.put("share", share);
         Injection cut = new FaultRequest(session, fields).resolve();
         Code java = cut.links().orElseThrow(() -> ApiException.invalid("a", "a and `b` must name nodes or clients"));
-        Network.Link links = Fields.attribute("b", () -> links(session.deployment().network(), cut));
+        Network.Link links =
+                Fields.attribute("b", () -> links(session.deployment().network(), cut));
         List<Plane> only = cut.fault().list("planes", Plane.class);
-        (Fields.isTrue(oneWay) ? links.oneWay() : links).on(only.get(0), only.toArray(Plane[]::new)).share(cut.fault().number("share")).reset();
+        (Fields.isTrue(oneWay) ? links.oneWay() : links)
+                .on(only.get(0), only.toArray(Plane[]::new))
+                .share(cut.fault().number("share"))
+                .reset();
         return session.record(new Reset(this, java));
     }
 
@@ -61,6 +66,8 @@ record LinkSelection(
         if (!first.isEmpty()) {
             return cut.endpoints("b").isEmpty() ? network.linksOf(first) : network.links(first, cut.endpoints("b"));
         }
-        return cut.fault().isSet("a") ? network.requestsFromClients() : cut.fault().isSet("b") ? network.repliesToClients() : network.allLinks();
+        return cut.fault().isSet("a")
+                ? network.requestsFromClients()
+                : cut.fault().isSet("b") ? network.repliesToClients() : network.allLinks();
     }
 }

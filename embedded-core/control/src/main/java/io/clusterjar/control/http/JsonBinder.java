@@ -47,10 +47,10 @@ final class JsonBinder {
 
     /** Returns the record for a body. An empty body is the same as {@code {}}. */
     static <T> T bind(String body, Class<T> type) {
- return type.cast(bindType(body, type));
- }
+        return type.cast(bindType(body, type));
+    }
 
- static Object bindType(String body, Type type) {
+    static Object bindType(String body, Type type) {
         String text = body.startsWith("\uFEFF") ? body.substring(1) : body;
         try (JsonParser parser = FACTORY.createParser(text.isBlank() ? "{}" : text)) {
             return new JsonBinder(parser).document(type);
@@ -120,7 +120,11 @@ final class JsonBinder {
         Class<?> raw = type instanceof JsonType.Choice ? String.class : (Class<?>) type;
         if (raw.isRecord()) {
             Map<String, ?> values = fields(raw, path);
-            return construct(raw, Property.of(raw).stream().map(field -> values.get(field.name())).toArray());
+            return construct(
+                    raw,
+                    Property.of(raw).stream()
+                            .map(field -> values.get(field.name()))
+                            .toArray());
         }
         JsonToken token = parser.currentToken();
         if (raw == boolean.class || raw == Boolean.class) {
@@ -197,7 +201,7 @@ final class JsonBinder {
             }
         }
         values.values().removeIf(Objects::isNull);
- return values;
+        return values;
     }
 
     /** Returns the name of the next field and moves to its value, or returns null at the end of the object. */

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 public record Property(String name, Type type, String description, boolean nullable, boolean omitted) {
     /** Returns the fields of a struct or record in declaration order, with those of unwrapped components in their place. */
     static List<Property> of(Type type) {
- if (type instanceof JsonType.Struct struct) {
- return struct.properties();
- }
- Class<?> record = (Class<?>) type;
+        if (type instanceof JsonType.Struct struct) {
+            return struct.properties();
+        }
+        Class<?> record = (Class<?>) type;
         List<Property> properties = new ArrayList<>();
         for (RecordComponent component : record.getRecordComponents()) {
             Method accessor = component.getAccessor();
@@ -36,12 +36,11 @@ public record Property(String name, Type type, String description, boolean nulla
                         renamed == null || renamed.value().isEmpty() ? component.getName() : renamed.value(),
                         component.getGenericType(),
                         description == null ? "" : description.value(),
- component.getAnnotatedType().isAnnotationPresent(Nullable.class),
+                        component.getAnnotatedType().isAnnotationPresent(Nullable.class),
                         accessor.isAnnotationPresent(JsonInclude.class)
                                 || record.isAnnotationPresent(JsonInclude.class)));
             }
         }
         return properties;
     }
-
 }

@@ -130,7 +130,12 @@ public record Route(
 
         /** Completes a route that takes a struct and returns JSON. */
         public <R> Route json(JsonType.Struct body, Class<R> response, BiFunction<Request, Map<?, ?>, R> handler) {
-            return build(body, response, List.of(JSON), request -> new Reply.Value(handler.apply(request, (Map<?, ?>) JsonBinder.bindType(request.body(), body))));
+            return build(
+                    body,
+                    response,
+                    List.of(JSON),
+                    request -> new Reply.Value(
+                            handler.apply(request, (Map<?, ?>) JsonBinder.bindType(request.body(), body))));
         }
 
         /** Completes a route that returns text of one of the media types. */

@@ -65,14 +65,14 @@ final class Schemas {
         throw new IllegalArgumentException(declared + " has no JSON schema");
     }
 
-
     private String component(Type record, boolean request) {
         String known = names.get(record);
         if (known != null) {
             return known;
         }
-        String simpleName = record instanceof JsonType.Struct struct ? struct.name() : ((Class<?>) record).getSimpleName();
- String name = simpleName;
+        String simpleName =
+                record instanceof JsonType.Struct struct ? struct.name() : ((Class<?>) record).getSimpleName();
+        String name = simpleName;
         for (int suffix = 2; components.containsKey(name); suffix++) {
             name = simpleName + suffix;
         }

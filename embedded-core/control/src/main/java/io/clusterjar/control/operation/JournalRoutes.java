@@ -32,11 +32,11 @@ final class JournalRoutes {
     }
 
     enum Access {
- READS,
- WRITES
- }
+        READS,
+        WRITES
+    }
 
- record StartJournal(
+    record StartJournal(
             @JsonPropertyDescription("Also adds each request to the timeline.") @Nullable
             Boolean showInTimeline) {}
 
@@ -155,7 +155,9 @@ final class JournalRoutes {
 
     private static RequestPattern pattern(Request request) {
         Session session = request.session();
-        RequestPattern pattern = request.query("access", Access.class).map(access -> access == Access.READS ? RequestPattern.reads() : RequestPattern.writes()).orElse(RequestPattern.anyRequest());
+        RequestPattern pattern = request.query("access", Access.class)
+                .map(access -> access == Access.READS ? RequestPattern.reads() : RequestPattern.writes())
+                .orElse(RequestPattern.anyRequest());
         pattern = narrow(request, pattern, "commands", (all, text) -> {
             if (request.query("access", Access.class).isPresent()) {
                 throw ApiException.invalid("access", "access cannot be combined with `commands`");
@@ -167,11 +169,22 @@ final class JournalRoutes {
         pattern = narrow(request, pattern, "argument", RequestPattern::with);
         pattern = narrow(request, pattern, "clientName", RequestPattern::fromClient);
         pattern = narrow(request, pattern, "client", (all, name) -> all.from(session.client("client", name)));
-        return narrow(request, pattern, "nodes", (all, names) -> all.on(Stream.of(names.split(",", -1)).map(name -> session.node("nodes", name)).toArray(ClusterNode[]::new)));
+        return narrow(
+                request,
+                pattern,
+                "nodes",
+                (all, names) -> all.on(Stream.of(names.split(",", -1))
+                        .map(name -> session.node("nodes", name))
+                        .toArray(ClusterNode[]::new)));
     }
 
-    private static RequestPattern narrow(Request request, RequestPattern pattern, String name, BiFunction<RequestPattern, String, RequestPattern> filter) {
-        return request.query(name, String.class).map(text -> Fields.attribute(name, () -> filter.apply(pattern, Fields.text(name, text)))).orElse(pattern);
+    private static RequestPattern narrow(
+            Request request,
+            RequestPattern pattern,
+            String name,
+            BiFunction<RequestPattern, String, RequestPattern> filter) {
+        return request.query(name, String.class)
+                .map(text -> Fields.attribute(name, () -> filter.apply(pattern, Fields.text(name, text))))
+                .orElse(pattern);
     }
-
 }

@@ -54,7 +54,7 @@ class FaultRoutesTest {
 
         assertThat(created.at("/fault/a/0").asText()).isEqualTo("node-1");
         assertThat(created.at("/action/cli").asText())
-                .isEqualTo("clusterjar partition node-1 \"node-2,node-3,node-4,node-5,node-6\"");
+                .isEqualTo("clusterjar inject partition node-1 \"node-2,node-3,node-4,node-5,node-6\"");
         assertThat(created.at("/action/java").asText()).startsWith("Fault fault" + id + " = cluster.network()");
         ClusterNode promoted = cluster.await().fastForward().masterOf(KEY).isNot(old);
         assertThat(old.isMaster()).isTrue();
@@ -72,7 +72,7 @@ class FaultRoutesTest {
                 inject("{'kind':'isolate','a':['node-1'],'mode':'hold','oneWay':true,'planes':['replication']}");
 
         assertThat(created.at("/action/cli").asText())
-                .isEqualTo("clusterjar isolate node-1 --mode hold --one-way --planes replication");
+                .isEqualTo("clusterjar inject isolate node-1 mode=hold oneWay=true planes=replication");
         try (Jedis jedis = jedis()) {
             jedis.set(KEY, "v");
         }
@@ -232,7 +232,17 @@ class FaultRoutesTest {
         400 rate {'kind':'drift','node':'node-1','rate':101}
         400 offset {'kind':'skew','node':'node-1','offset':'soon'}
         400 successor {'kind':'address','node':'node-1','successor':'node-1'}
-        400 kind {'kind':'freeze'}
+        400 kind {'kind':'chaos'}
+        400 kind {'kind':'nonsense'}
+        400 kind {}
+        400 text {'text':'crash node-1','node':'node-1'}
+        400 text {'text':'latency node-1 latency=5'}
+        400 text {'text':'migration node-1 slot=1 count=1'}
+        404 text {'text':'crash node-9'}
+        404 text {'text':'isolate client(nobody)'}
+        400 node {'kind':'crash','node':'client(a b)'}
+        400 match {'kind':'crash','node':'node-1','match':{}}
+        400 effect {'kind':'request'}
         400 effect {'kind':'request','effect':{}}
         400 effect.delay {'kind':'request','effect':{'error':'OOM','delay':'1s'}}
         400 effect.error {'kind':'request','effect':{'error':'lower case'}}

@@ -79,6 +79,9 @@ class ActionReplayTest {
             {'kind':'address','node':'node-6'}
             {'kind':'address','node':'node-6','successor':'node-5'}
             {'kind':'loading','node':'node-6'}
+            {'kind':'isolate','a':['master(b)','app']}
+            {'text':'hold-messages masters all types=ping'}
+            {'text':'request replicas key=a*,*b string=\\"x; y\\"'}
             """;
 
     /** {@code LAST} stands for the ID of the latest fault. */
