@@ -12,7 +12,6 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.Cut;
 import io.clusterjar.CutMode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.Fault;
 import io.clusterjar.LoadCause;
 import io.clusterjar.Network;
 import io.clusterjar.OldAddress;
@@ -38,7 +37,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +64,7 @@ class EveryFaultKindTest {
      * @param text the text form, or the command line of a kind that has its own route
      * @param fields the JSON fields after the kind, or the path and body of that route
      */
-    private record Case(String text, String fields, Supplier<Fault> java) {}
+    private record Case(String text, String fields, Runnable java) {}
 
     EveryFaultKindTest(@TempDir Path home) {
         this.home = home;
@@ -214,7 +212,7 @@ class EveryFaultKindTest {
     @EnumSource
     void shouldGiveTheSameFaultWhenAnyFrontEndInjectsIt(Kind kind) {
         Case fault = caseOf(kind);
-        List<FaultSpec> expected = specsAfter(() -> caseOf(kind).java().get());
+        List<FaultSpec> expected = specsAfter(() -> caseOf(kind).java().run());
         // A bridge is listed as the partition that it is.
         assertThat(expected).extracting(FaultSpec::faultKind).contains(kind == Kind.BRIDGE ? Kind.PARTITION : kind);
 

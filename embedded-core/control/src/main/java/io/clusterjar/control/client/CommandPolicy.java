@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Decides which commands the API sends. A command must not choose a file, run a program, or make a node connect to an
  * address outside the deployment. {@link CommandRunner} resolves renamed commands first, and restricts scripts.
  */
-final class CommandPolicy {
+public final class CommandPolicy {
     /** Sentinels connect to the addresses in messages on this channel. */
     private static final String HELLO_CHANNEL = "__sentinel__:hello";
 
@@ -81,6 +81,11 @@ final class CommandPolicy {
                         : Optional.empty();
             default -> Optional.empty();
         };
+    }
+
+    /** Returns why the API does not set a parameter, or empty if it does. */
+    public static Optional<String> refusalToSet(String name, String value) {
+        return checkOptions(List.of(RedisCli.bytesOf(name), RedisCli.bytesOf(value)), 0, AllowLists.PARAMETERS);
     }
 
     private static String reasonForUnlisted(String command) {

@@ -100,7 +100,10 @@ public final class ChaosRoutes {
             if (plan.steps().isEmpty()) {
                 throw ApiException.invalid("text", "text has no step");
             }
-            plan.steps().forEach(step -> step.fault().clientNames().forEach(name -> session.client("text", name)));
+            for (FaultStep step : plan.steps()) {
+                FaultRequest.requireAllowed("text", FaultValue.of(step.fault()));
+                step.fault().clientNames().forEach(name -> session.client("text", name));
+            }
         }
         String text =
                 Fields.text("text", String.join("; ", source.toString().lines().toList()), Fields.MAX_PLAN_CHARS);

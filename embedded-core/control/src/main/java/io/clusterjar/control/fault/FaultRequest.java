@@ -3,6 +3,7 @@ package io.clusterjar.control.fault;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ClientView;
 import io.clusterjar.Endpoint;
+import io.clusterjar.control.client.CommandPolicy;
 import io.clusterjar.control.session.ApiException;
 import io.clusterjar.control.session.Durations;
 import io.clusterjar.control.session.Session;
@@ -41,6 +42,7 @@ final class FaultRequest {
     /** Returns the fault, with the endpoints that it names. */
     Injection resolve() {
         FaultValue fault = attribute(() -> body.containsKey("text") ? fromText() : fromFields());
+        requireAllowed(field("name"), fault);
         Map<String, List<Endpoint>> named = new HashMap<>();
         fault.arguments().forEach((name, value) -> {
             List<Selector> parts = value instanceof Selector selector ? singles(selector) : List.of();
@@ -55,6 +57,15 @@ final class FaultRequest {
             named.put("client", List.of(session.endpoint(field("client"), fault.text("client"))));
         }
         return new Injection(fault, named, null);
+    }
+
+    /** Refuses a fault that sets a parameter which the route for commands would refuse, such as a directory. */
+    static void requireAllowed(String field, FaultValue fault) {
+        if (fault.kind() == ActiveFault.Kind.CONFIG) {
+            CommandPolicy.refusalToSet(fault.text("name"), fault.text("value")).ifPresent(reason -> {
+                throw new ApiException(400, "command-refused", field + " is refused: " + reason, field);
+            });
+        }
     }
 
     /** Calls the Java API, and turns an argument that it rejects into a 400 error for its field. */
@@ -84,7 +95,7 @@ final class FaultRequest {
         if (body.size() > 1) {
             throw ApiException.invalid("text", "text cannot be combined with other fields");
         }
-        String text = Fields.text("text", (String) body.get("text"), Fields.MAX_PLAN_CHARS);
+        String text = Fields.text("text", String.valueOf(body.get("text")), Fields.MAX_PLAN_CHARS);
         FaultValue fault = Fields.attribute("text", () -> FaultSyntax.parse(text));
         requireInjectable(fault.type());
         Fields.text("text", fault.toString(), Fields.MAX_PLAN_CHARS); // escapes can make it longer

@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -193,6 +194,22 @@ class FaultRoutesTest {
         }
         inject("{'kind':'full-disk','node':'node-4'}");
         api.post("/v1/faults", "{'kind':'full-disk','node':'node-5'}").error(429);
+    }
+
+    @Test
+    void shouldRefuseAConfigFaultWhenTheParameterIsNotAllowed() {
+        for (String name : List.of("requirepass", "masterauth", "cluster-announce-hostname")) {
+            String fault = "config node-4 name=" + name + " value=x";
+            assertThat(List.of(
+                            api.post(
+                                    "/v1/faults",
+                                    "{'kind':'config','node':'node-4','name':'" + name + "','value':'x'}"),
+                            api.post("/v1/faults", "{'text':'" + fault + "'}"),
+                            api.post("/v1/chaos", "{'text':'@0s+1s " + fault + "'}")))
+                    .allSatisfy(refusal ->
+                            assertThat(refusal.error(400).get("code").asText()).isEqualTo("command-refused"));
+        }
+        assertThat(cluster.activeFaults()).isEmpty();
     }
 
     @Test
