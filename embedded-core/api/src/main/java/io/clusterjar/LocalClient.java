@@ -170,8 +170,9 @@ public final class LocalClient implements AutoCloseable {
         RequestClassifier cached = classifier;
         if (cached == null) {
             ServerNode source = fixedNode != null && !(fixedNode instanceof ProxyNode) ? fixedNode : anyMaster();
-            cached = new RequestClassifier(
-                    deployment.internal().query(() -> source.managedNode().commands()));
+            cached = new RequestClassifier(deployment
+                    .internal()
+                    .query(() -> source.managedNode().commandServer().commands()));
             classifier = cached;
         }
         return cached;

@@ -44,7 +44,6 @@ class SourceFileLengthTest {
             Map.entry("ServerConfig.java", "Parameter values, accessed by name, by type and as text"),
             Map.entry("Pipe.java", "One state machine: one direction of a connection under link faults"),
             Map.entry("RdbPersistence.java", "One state machine: the triggers and results of RDB saves"),
-            Map.entry("ManagedNode.java", "One node and the state that survives its restarts"),
             Map.entry("RedisDeployment.java", "Public API shared by all topologies"),
             Map.entry("ClusterAgent.java", "Connects the cluster state machine to the bus and the engine"),
             Map.entry("ClusterStateMachine.java", "One state machine: gossip and elections combined"),

@@ -2,7 +2,6 @@ package io.clusterjar.internal.data;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.NodeEngine;
-import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.fixture.FixtureException;
 import io.clusterjar.engine.fixture.KeyDistributor;
 import io.clusterjar.engine.fixture.MergedRdb;
@@ -35,7 +34,7 @@ import java.util.UUID;
 public final class DataExport {
     private DataExport() {}
 
-    /** See {@link RedisDeployment#exportData}. */
+    /** Writes the keys and functions of all masters as one RDB file, and replaces {@code file} atomically. */
     public static void write(Deployment deployment, Path file) {
         Objects.requireNonNull(file, "file");
         deployment.checkOpen();

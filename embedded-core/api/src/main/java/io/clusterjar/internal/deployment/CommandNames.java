@@ -63,7 +63,7 @@ public final class CommandNames {
                 if (server.isRunning()
                         && !server.isProxy()
                         && seenTypes.add(server.managedNode().kind())) {
-                    tables.add(server.managedNode().commands());
+                    tables.add(server.managedNode().commandServer().commands());
                 }
             }
             return tables;

@@ -1,7 +1,6 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.client.InProcessStream;
-import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.CommandRename;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
@@ -21,7 +20,6 @@ import io.clusterjar.engine.sentinel.SentinelServer;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.disk.FaultyDisk;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -196,7 +194,7 @@ public final class ManagedNode {
     }
 
     /** Returns the running Redis node or sentinel, or throws if there is none. */
-    CommandServer commandServer() {
+    public CommandServer commandServer() {
         return requireUp(instance() instanceof CommandServer server ? server : null);
     }
 
@@ -250,11 +248,6 @@ public final class ManagedNode {
         return current == null || current.instance().canRecoverFrom(error);
     }
 
-    /** Returns the instance's command table. See {@link CommandServer#commands}. */
-    public List<CommandSpec> commands() {
-        return commandServer().commands();
-    }
-
     private <T> T requireUp(@Nullable T value) {
         if (value == null) {
             Throwable cause = failure;
@@ -300,11 +293,10 @@ public final class ManagedNode {
 
     /** Opens an in-process connection, which closes when the node dies. */
     InProcessStream connectLocally(boolean administrative) {
-        return running()
-                .own(
-                        administrative
-                                ? redisNode().connectAsAdministrator()
-                                : instance().connectLocally());
+        InProcessStream stream = administrative
+                ? redisNode().connectAsAdministrator()
+                : instance().connectLocally();
+        return running().own(stream);
     }
 
     /** Installs request faults and journals on an embedded node. */

@@ -124,7 +124,7 @@ public final class ClientSession {
                     .filter(node ->
                             node.kind() != NodeDefinition.Kind.SENTINEL && node.state() != ManagedNode.State.DOWN)
                     .findFirst()
-                    .map(node -> new RequestClassifier(node.commands()))
+                    .map(node -> new RequestClassifier(node.commandServer().commands()))
                     .orElse(null);
         }
         if (classifier != null) {
