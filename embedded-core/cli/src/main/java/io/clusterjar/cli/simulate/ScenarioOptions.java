@@ -34,7 +34,7 @@ final class ScenarioOptions {
             names = "--faults",
             paramLabel = "TEXT",
             description = "A fault mix such as 'standard perMinute=12 crash=0', a plan such as "
-                    + "'@1000+20000 cut node-1 rest', or none (default: standard).")
+                    + "'@1s+20s isolate node-1', or none (default: standard).")
     private @Nullable String faults;
 
     @Option(names = "--faults-file", paramLabel = "FILE", description = "Read the mix or plan from a file.")

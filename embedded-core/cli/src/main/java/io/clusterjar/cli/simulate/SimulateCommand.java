@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
             "  Check the history of reads and writes:",
             "    clusterjar simulate --workload register --check history",
             "  Run one plan against Sentinel:",
-            "    clusterjar simulate --sentinel --seeds 1 --faults \"@1000+45000 cut node-1 rest\""
+            "    clusterjar simulate --sentinel --seeds 1 --faults \"@1s+45s isolate node-1\""
         })
 public final class SimulateCommand implements Callable<Integer> {
     private static final String DEFAULT_SEEDS = "1..10";

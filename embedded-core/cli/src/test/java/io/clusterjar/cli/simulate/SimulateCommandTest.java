@@ -114,7 +114,7 @@ class SimulateCommandTest {
         Path page = directory.resolve("clusterjar-seed-7-shrunk.html");
         assertThat(result.out())
                 .contains("Seed 7 violates no-lost-writes", "to 1 fault in", "Timeline: " + page, "FAILED: 1 of 1 seed")
-                .contains("SADD s5 from client beside-node-3", "on replication links", "Client beside-NODE is");
+                .contains("SADD s5 from client beside-node-3", "planes=replication", "Client beside-NODE is");
         assertThat(Files.readString(page)).contains("acknowledged writes lost");
         List<String> commands = result.out()
                 .lines()
@@ -196,7 +196,7 @@ class SimulateCommandTest {
             value = {
                 "--seeds 1..10001 | must select 1 to 10000 seeds",
                 "--faults '@1+1 crash node-9' | node-9",
-                "--faults '@90000+1 crash node-1' | 90000",
+                "--faults '@90000+1 crash node-1' | step=@90s+1ms",
                 "--faults-file no-such-plan | does not exist",
                 "--config no-such-parameter=1 | no-such-parameter",
                 "--config-file no-such.conf | no-such.conf",
