@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -26,6 +25,8 @@ import picocli.CommandLine.Parameters;
             "minority, sentinels, clients, all or rest. Separate several with commas."
         })
 final class InjectCommand extends JsonCommand {
+    private static final int WIDTH = 98;
+
     /** An option whose quotes the shell has removed. */
     private static final Pattern UNQUOTED = Pattern.compile("(\\w+)=([^\"]*\\s[^\"]*)");
 
@@ -37,12 +38,7 @@ final class InjectCommand extends JsonCommand {
         List<String> lines = new ArrayList<>(List.of("", "Kinds:"));
         for (FaultType type : FaultTable.all()) {
             if (type.isInjectable()) {
-                lines.add("  " + type.name()
-                        + type.parameters().stream()
-                                .filter(parameter -> !parameter.name().equals("java"))
-                                .map(parameter -> " " + usage(parameter))
-                                .collect(Collectors.joining()));
-                lines.add("      " + type.summary());
+                lines.addAll(describe(type));
             }
         }
         lines.addAll(List.of(
@@ -54,10 +50,25 @@ final class InjectCommand extends JsonCommand {
         return lines.toArray(String[]::new);
     }
 
+    private static List<String> describe(FaultType type) {
+        List<String> lines = new ArrayList<>();
+        String line = "  " + type.name();
+        for (Parameter parameter : type.parameters()) {
+            String word = parameter.name().equals("java") ? "" : " " + usage(parameter); // only describes a callback
+            if (line.length() + word.length() > WIDTH) {
+                lines.add(line);
+                line = "         ";
+            }
+            line += word;
+        }
+        lines.addAll(List.of(line, "      " + type.summary()));
+        return lines;
+    }
+
     private static String usage(Parameter parameter) {
-        String value = parameter.choiceNames().isEmpty()
-                ? parameter.type().name()
-                : String.join(parameter.isList() ? "," : "|", parameter.choiceNames());
+        String choices = String.join(parameter.isList() ? "," : "|", parameter.choiceNames());
+        String value =
+                choices.isEmpty() ? parameter.type().name() : choices.replaceFirst("^(.{60}\\S*?[,|]).+", "$1...");
         String usage = parameter.isPositional()
                 ? parameter.name().toUpperCase(Locale.ROOT)
                 : parameter.name() + "=" + (parameter.type() == Parameter.Type.BOOLEAN ? "true" : value);
