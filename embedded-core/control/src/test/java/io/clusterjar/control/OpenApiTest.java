@@ -116,8 +116,9 @@ class OpenApiTest {
         assertThat(document.root().findValuesAsText("$ref"))
                 .allMatch(
                         reference -> document.root().at(reference.substring(1)).isObject());
-        String guide = Files.readString(Repository.ROOT.resolve("docs/guides/control-api.md"));
-        assertThat(document.operations()).allMatch(operation -> guide.contains("`" + operation + "`"), "in the guide");
+        String page = Files.readString(Repository.ROOT.resolve("docs/reference/control-api.md"));
+        assertThat(document.operations())
+                .allMatch(operation -> page.contains("`" + operation + "`"), "in the reference");
     }
 
     @Test
