@@ -33,7 +33,7 @@ class DependentModulesTest {
     private static final Set<String> EXTENSION_PACKAGES =
             Set.of(".access", ".engine.port.time", ".frameworks", ".internal.report");
 
-    /** The packages outside the API that each module may use. The samples share {@code serve} with the tool. */
+    /** The packages outside the API that each module may use. The samples delegate to the tool. */
     private static final Map<String, Set<String>> OTHER_PACKAGES = Map.of(
             "embedded-core/junit4",
             Set.of(".frameworks"),
@@ -42,9 +42,9 @@ class DependentModulesTest {
             "embedded-spring",
             EXTENSION_PACKAGES,
             "embedded-core/cli",
-            Set.of(".control", ".engine.port.time", ".frameworks", ".server"),
+            Set.of(".control", ".engine.port.time", ".frameworks", ".internal.fault.spec", ".server"),
             "samples",
-            Set.of(".cli.deployment", ".cli.support"));
+            Set.of(".cli", ".cli.deployment", ".cli.support"));
 
     private static final Pattern PACKAGE = Pattern.compile("io\\.clusterjar((?:\\.[a-z][a-z0-9]*)*)");
     private static final Pattern VARIABLE =
