@@ -214,7 +214,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * @param firstPort the port of the first node, 1 to 65535
      */
     public B port(int firstPort) {
-        ports = new int[] {checkPort(firstPort)};
+        ports = new int[] {within("port", firstPort, 1, Address.MAX_PORT)};
         consecutivePorts = true;
         return self();
     }
@@ -227,7 +227,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     public B ports(int... ports) {
         Objects.requireNonNull(ports, "ports");
         for (int port : ports) {
-            checkPort(port);
+            within("port", port, 1, Address.MAX_PORT);
         }
         if (Arrays.stream(ports).distinct().count() != ports.length) {
             throw new IllegalArgumentException("ports=" + Arrays.toString(ports) + " contains a duplicate port");
@@ -237,11 +237,12 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return self();
     }
 
-    private static int checkPort(int port) {
-        if (port < 1 || port > Address.MAX_PORT) {
-            throw new IllegalArgumentException("port=" + port + " is not within 1 to " + Address.MAX_PORT);
+    /** Returns {@code value} if it is in the inclusive range. */
+    static int within(String name, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(name + "=" + value + " is not within " + min + " to " + max);
         }
-        return port;
+        return value;
     }
 
     /**
@@ -325,10 +326,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * @param loops 1 to 64
      */
     public B eventLoops(int loops) {
-        if (loops < 1 || loops > MAX_EVENT_LOOPS) {
-            throw new IllegalArgumentException("eventLoops=" + loops + " is not within 1 to " + MAX_EVENT_LOOPS);
-        }
-        eventLoops = loops;
+        eventLoops = within("eventLoops", loops, 1, MAX_EVENT_LOOPS);
         return self();
     }
 

@@ -22,7 +22,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     public static final int MAX_NODES = ClusterOperator.MAX_NODES;
 
     private int masters = 3;
-    private int replicasPerMaster;
+    private int replicas;
     /** The number of unformed nodes, or 0 to form a cluster. */
     private int unformed;
 
@@ -43,8 +43,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
      * @param masters 1 to 1000
      */
     public EmbeddedClusterBuilder masters(int masters) {
-        checkMasters(masters);
-        this.masters = masters;
+        this.masters = within("masters", masters, 1, MAX_NODES);
         unformed = 0;
         return this;
     }
@@ -55,8 +54,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
      * @param replicas 0 or more
      */
     public EmbeddedClusterBuilder replicas(int replicas) {
-        checkReplicas(replicas);
-        replicasPerMaster = replicas;
+        this.replicas = within("replicas", replicas, 0, MAX_NODES);
         unformed = 0;
         return this;
     }
@@ -82,10 +80,7 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
      * @param nodes 1 to 1000
      */
     public EmbeddedClusterBuilder unformed(int nodes) {
-        if (nodes < 1 || nodes > MAX_NODES) {
-            throw new IllegalArgumentException("unformed=" + nodes + " is not within 1 to " + MAX_NODES);
-        }
-        unformed = nodes;
+        unformed = within("unformed", nodes, 1, MAX_NODES);
         return this;
     }
 
@@ -134,31 +129,19 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
 
     @Override
     public DeploymentSpec spec() {
-        ClusterLayout shape = unformed == 0 ? shape(masters, replicasPerMaster) : new ClusterLayout(unformed, 0, false);
+        ClusterLayout shape = unformed == 0 ? shape(masters, replicas) : new ClusterLayout(unformed, 0, false);
         return new DeploymentSpec(true, shape, launchSpec(shape.nodes(), true), null, engine(), managed);
     }
 
     static ClusterLayout shape(int masters, int replicas) {
-        checkMasters(masters);
-        checkReplicas(replicas);
+        within("masters", masters, 1, MAX_NODES);
+        within("replicas", replicas, 0, MAX_NODES);
         long nodes = (long) masters * (1 + replicas);
         if (nodes > MAX_NODES) {
             throw new IllegalArgumentException("masters=" + masters + " with replicas=" + replicas + " each makes "
                     + nodes + " nodes; at most " + MAX_NODES + " are possible");
         }
         return new ClusterLayout(masters, replicas);
-    }
-
-    private static void checkMasters(int masters) {
-        if (masters < 1 || masters > MAX_NODES) {
-            throw new IllegalArgumentException("masters=" + masters + " is not within 1 to " + MAX_NODES);
-        }
-    }
-
-    private static void checkReplicas(int replicas) {
-        if (replicas < 0 || replicas > MAX_NODES) {
-            throw new IllegalArgumentException("replicas=" + replicas + " is not within 0 to " + MAX_NODES);
-        }
     }
 
     /**

@@ -36,10 +36,7 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
      * @param masters 1 to 1000
      */
     public EmbeddedRedisBuilder masters(int masters) {
-        if (masters < 1 || masters > MAX_MASTERS) {
-            throw new IllegalArgumentException("masters=" + masters + " is not within 1 to " + MAX_MASTERS);
-        }
-        this.masters = masters;
+        this.masters = within("masters", masters, 1, MAX_MASTERS);
         return this;
     }
 
@@ -49,10 +46,7 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
      * @param replicas 0 to 999
      */
     public EmbeddedRedisBuilder replicas(int replicas) {
-        if (replicas < 0 || replicas > MAX_REPLICAS) {
-            throw new IllegalArgumentException("replicas=" + replicas + " is not within 0 to " + MAX_REPLICAS);
-        }
-        this.replicas = replicas;
+        this.replicas = within("replicas", replicas, 0, MAX_REPLICAS);
         return this;
     }
 

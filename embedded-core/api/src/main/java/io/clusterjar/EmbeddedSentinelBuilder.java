@@ -103,10 +103,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * @param replicas 0 to 999
      */
     public EmbeddedSentinelBuilder replicas(int replicas) {
-        if (replicas < 0 || replicas > MAX_REPLICAS) {
-            throw new IllegalArgumentException("replicas=" + replicas + " is not within 0 to " + MAX_REPLICAS);
-        }
-        this.replicas = replicas;
+        this.replicas = within("replicas", replicas, 0, MAX_REPLICAS);
         return this;
     }
 
@@ -116,10 +113,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * @param sentinels 1 to 99
      */
     public EmbeddedSentinelBuilder sentinels(int sentinels) {
-        if (sentinels < 1 || sentinels > MAX_SENTINELS) {
-            throw new IllegalArgumentException("sentinels=" + sentinels + " is not within 1 to " + MAX_SENTINELS);
-        }
-        this.sentinels = sentinels;
+        this.sentinels = within("sentinels", sentinels, 1, MAX_SENTINELS);
         return this;
     }
 
@@ -225,10 +219,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * @param firstPort the port of the first sentinel, 1 to 65535
      */
     public EmbeddedSentinelBuilder sentinelPort(int firstPort) {
-        if (firstPort < 1 || firstPort > Address.MAX_PORT) {
-            throw new IllegalArgumentException("firstPort=" + firstPort + " is not within 1 to " + Address.MAX_PORT);
-        }
-        sentinelPort = firstPort;
+        sentinelPort = within("firstPort", firstPort, 1, Address.MAX_PORT);
         return this;
     }
 

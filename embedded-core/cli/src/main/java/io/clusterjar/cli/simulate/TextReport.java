@@ -1,6 +1,7 @@
 package io.clusterjar.cli.simulate;
 
 import io.clusterjar.cli.support.Text;
+import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -116,15 +117,9 @@ final class TextReport {
         return Text.count(run.plan().steps().size(), "fault");
     }
 
-    /** Formats a duration as {@code 250ms}, {@code 2.5s}, {@code 1m} or {@code 21m 5s}. */
+    /** Formats a duration with a precision that suits its size: {@code 250ms}, {@code 2.5s} or {@code 21m5s}. */
     static String time(Duration duration) {
-        if (duration.toSeconds() < 1) {
-            return duration.toMillis() + "ms";
-        }
-        if (duration.toMinutes() < 1) {
-            return String.format(Locale.ROOT, "%.1fs", duration.toMillis() / 1000.0)
-                    .replace(".0s", "s");
-        }
-        return duration.toMinutes() + "m" + (duration.toSecondsPart() == 0 ? "" : " " + duration.toSecondsPart() + "s");
+        long stepMs = duration.toSeconds() < 1 ? 1 : duration.toMinutes() < 1 ? 100 : 1000;
+        return Durations.formatMs(duration.toMillis() / stepMs * stepMs);
     }
 }
