@@ -137,6 +137,19 @@ test('shouldRunCommandsAndKeepMarkupAsTextWhenTypedAtANode', async () => {
   assert.equal(await menu().count(), 0);
 });
 
+test('shouldAnswerTheSuggestedCommandAtEveryMasterUnlessRedirectsAreNotFollowed', async () => {
+  for (const master of ['node-3', 'node-2', 'node-1']) {
+    await openMenu(master);
+    const suggestion = await menu().getByRole('textbox').getAttribute('placeholder');
+    assert.equal((await runCommand(suggestion)).trim(), 'OK');
+  }
+  assert.match(await menu().locator('.redirects').last().textContent(), /MOVED 12714 .*node-3 replies/);
+
+  await menu().getByLabel('Follow MOVED').uncheck();
+  assert.match(await runCommand('GET greeting'), /MOVED 12714 .*\(node-3\)/s);
+  await menu().getByLabel('Follow MOVED').check();
+});
+
 test('shouldCrashRestartPauseAndResumeWhenANodeIsClicked', async () => {
   await openMenu('node-6');
   await click('Crash');
@@ -332,6 +345,16 @@ test('shouldMoveAndStartAClientWhenItIsClicked', async () => {
   await click(`Start ${name}`);
   await waitFor('the writer to write again', async () => await redis('node-3', 'DBSIZE') > written);
   await click(`Stop ${name}`);
+});
+
+test('shouldRemoveAClientWhenDeleteIsClicked', async () => {
+  await api('PUT', '/v1/clients/mistake', {});
+  await openMenu('mistake');
+
+  await click('Delete');
+
+  await card('mistake').waitFor({ state: 'detached' });
+  assert.equal(await client('mistake'), undefined);
 });
 
 test('shouldKeepAClientNameAsTextWhenItIsMarkup', async () => {

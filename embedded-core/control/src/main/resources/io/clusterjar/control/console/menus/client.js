@@ -40,6 +40,9 @@ export function openClientMenu(name, card) {
   });
   const nodes = select('Node', currentState()?.nodes.map(node => node.name) ?? [], find()?.placedWith ?? '');
   const move = actionButton('Move', () => act('PUT', clientPath(name), { placeWith: nodes.value }));
+  const remove = actionButton('Delete', async () => {
+    if (await act('DELETE', clientPath(name))) closePopover();
+  }, { class: 'danger', title: 'Stop its writer, and close its connections and ports' });
   const counts = h('p');
   const update = () => {
     const client = find();
@@ -49,7 +52,8 @@ export function openClientMenu(name, card) {
       + `${formatCount(client.unknown)} without a reply, ${formatCount(client.lost)} lost`);
   };
   const controls = find()?.view
-    ? [h('div', { class: 'row' }, toggle, burst), h('div', { class: 'row' }, 'Place beside', nodes, move), result]
+    ? [h('div', { class: 'row' }, toggle, burst, remove),
+      h('div', { class: 'row' }, 'Place beside', nodes, move), result]
     : [h('p', { class: 'muted' }, 'These clients connect directly, so they reach both sides of a partition. To put '
       + 'an application on one side, connect it to the addresses from "clusterjar client NAME --with NODE".')];
   openPopover({ title: name, anchor: card, update, content: [...controls, counts] });

@@ -12,12 +12,15 @@ const history = [];
 /** @type {Map<string, HTMLElement>} */
 const outputs = new Map();
 let outputsOwner = '';
+let followRedirects = true;
+
+/** @typedef {{text: string, error: boolean, node?: string, redirects?: string[]}} CommandReply */
 
 /** @param {string} node */
 export function createPrompt(node) {
   const output = outputOf(node);
   const input = h('input', {
-    'aria-label': `Command at ${node}`, 'placeholder': 'SET greeting hello', 'autocomplete': 'off',
+    'aria-label': `Command at ${node}`, 'placeholder': suggestionFor(node), 'autocomplete': 'off',
     'autocapitalize': 'off', 'spellcheck': 'false',
   });
   let position = history.length;
@@ -41,7 +44,21 @@ export function createPrompt(node) {
     void run(node, line, output);
   });
   requestAnimationFrame(() => output.scrollTo(0, output.scrollHeight));
-  return h('div', { class: 'prompt' }, output, form);
+  const follow = h('input', { type: 'checkbox', checked: followRedirects });
+  follow.addEventListener('change', () => { followRedirects = follow.checked; });
+  return h('div', {}, h('div', { class: 'prompt' }, output, form), currentState()?.kind === 'cluster'
+    && h('label', { class: 'option muted' }, follow, 'Follow MOVED and ASK, like redis-cli -c'));
+}
+
+/**
+ * Returns a command that succeeds at the node.
+ * @param {string} name
+ */
+function suggestionFor(name) {
+  const state = currentState();
+  const node = state?.nodes.find(candidate => candidate.name === name);
+  if (node?.type === 'sentinel') return 'SENTINEL MASTERS';
+  return state?.kind !== 'cluster' && node?.role === 'replica' ? 'GET greeting' : 'SET greeting hello';
 }
 
 /** @param {string} node */
@@ -64,9 +81,13 @@ async function run(node, line, output) {
   output.append(h('div', {}, h('pre', { class: 'muted' }, `> ${line}`), reply));
   if (output.children.length > MAX_OUTPUT_ENTRIES) output.firstElementChild?.remove();
   output.scrollTo(0, output.scrollHeight);
-  const { text, error } = /** @type {{text: string, error: boolean}} */ (
-    await request('POST', `/v1/nodes/${encodeURIComponent(node)}/commands`, { line })
+  const body = { line, followRedirects: followRedirects && currentState()?.kind === 'cluster' };
+  const { text, error, node: answeredBy, redirects = [] } = /** @type {CommandReply} */ (
+    await request('POST', `/v1/nodes/${encodeURIComponent(node)}/commands`, body)
       .catch(failure => ({ text: failure.message, error: true })));
+  if (redirects.length > 0) {
+    reply.before(h('pre', { class: 'redirects muted' }, `-> ${redirects.join(', ')}; ${answeredBy} replies:`));
+  }
   const omitted = text.length - MAX_REPLY_CHARACTERS;
   reply.textContent = omitted > 0 ? `${text.slice(0, MAX_REPLY_CHARACTERS)}\n… ${omitted} more characters` : text;
   const target = error && currentState()?.nodes.find(candidate => text.trimEnd().endsWith(` ${candidate.address}`));
