@@ -212,13 +212,9 @@ test('shouldSlowOrCutALinkWhenItIsClicked', async () => {
   const [master, replica] = await Promise.all(['node-1', 'node-4'].map(centerOf));
   const clickLink = () => page.mouse.click(master.x, (master.y + replica.y) / 2);
   await clickLink();
-  await menu().getByLabel('Other latency').fill('soon');
-  await button('Add latency').click();
-  await page.locator('.notice', { hasText: 'soon' }).waitFor();
-  await button('Dismiss').click();
-  assert.equal(await page.locator('.notice').count(), 0);
-  await menu().getByLabel('Other latency').fill('1h');
-  await click('Add latency');
+  await button('Other fault…').click();
+  await menu().getByRole('textbox', { name: 'latency' }).fill('1h');
+  await click('Inject');
   await redis('node-1', 'SET', '{b}slow', 'value');
   await card('node-4').getByText(/lag [1-9]/).waitFor();
   assert.deepEqual(await redis('node-4', 'KEYS', '{b}slow'), []);
@@ -317,6 +313,7 @@ test('shouldLoseWritesWhenALineIsDraggedAroundAMasterAndItsWriter', async () => 
   const dialog = page.getByRole('dialog', { name: 'Lost writes' });
   await dialog.getByText(MARKUP).waitFor();
   assert.equal(await dialog.locator('tbody tr').count(), lost);
+  assert.equal(await dialog.locator('tbody').getByText('Redis permits this').count(), lost);
   assert.equal(await page.locator('#clients .lost').first().textContent(), String(lost - 1));
   assert.equal(await page.locator('img[src=x]').count(), 0);
   await button('Close', dialog).click();
@@ -347,9 +344,16 @@ test('shouldMoveAndStartAClientWhenItIsClicked', async () => {
   await click(`Stop ${name}`);
 });
 
-test('shouldRemoveAClientWhenDeleteIsClicked', async () => {
+test('shouldRemoveAClientWhenDeleteIsClickedAndNoFaultNamesIt', async () => {
+  const { page } = harness;
   await api('PUT', '/v1/clients/mistake', {});
+  const { fault } = await api('POST', '/v1/faults', { kind: 'isolate', a: ['mistake'] });
   await openMenu('mistake');
+  await button('Delete').click();
+  await page.locator('.notice', { hasText: 'mistake' }).waitFor();
+  await button('Dismiss').click();
+  assert.equal(await page.locator('.notice').count(), 0);
+  await api('DELETE', `/v1/faults/${fault.id}`);
 
   await click('Delete');
 

@@ -98,8 +98,8 @@ test('shouldDrawOneMarkWhenManyWritesAreLostTogether', async () => {
 
 test('shouldFitMenusAndDialogsWhenTheWindowIsNarrow', async () => {
   await atEachWidth(async page => {
-    const triggers = [card('node-30'), card('shop'), button(page, 'Partition…'), button(page, '20 lost writes')];
-    for (const trigger of triggers) {
+    const buttons = ['Partition…', 'Inject…', 'Plan…', '20 lost writes'].map(name => button(page, name));
+    for (const trigger of [card('node-30'), card('shop'), ...buttons]) {
       await trigger.click();
       await page.getByRole('dialog').waitFor();
       await assertNothingClipped(page);

@@ -21,6 +21,7 @@ function cluster(masters, replicas, clients = 0) {
   };
 }
 
+const isolation = a => ({ linkEffect: 'blocks', a, b: [], planes: ['client', 'bus', 'replication'], oneWay: false });
 const layoutOf = (state, width = WIDTH) => layOut(groupsOf(state), state.clients, width, HEIGHT, width < WIDTH);
 const overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
@@ -51,7 +52,7 @@ test('shouldFitWithoutScrollingAndDrawNoMeshWhenThereAreHundredNodes', () => {
 });
 
 test('shouldDrawALineAndCutOnlyCrossingLinksWhenANodeIsIsolatedWithItsClient', () => {
-  const state = { ...cluster(3, 1, 1), faults: [{ kind: 'isolate', a: ['node-1'], b: [] }] };
+  const state = { ...cluster(3, 1, 1), faults: [isolation(['node-1'])] };
   const layout = layoutOf(state);
   const { partitions, wires } = networkOf(state, layout, null);
   const inside = [...layout.endpoints].filter(([, box]) => isOnSideA(partitions[0], centerOf(box)));
@@ -62,7 +63,7 @@ test('shouldDrawALineAndCutOnlyCrossingLinksWhenANodeIsIsolatedWithItsClient', (
 
 test('shouldEncloseExactlyTheSmallerSideWhenNoLineSeparatesIt', () => {
   const side = ['node-2', 'node-8', 'node-9', 'node-10', 'node-24', 'node-27'];
-  const state = { ...cluster(15, 1), faults: [{ kind: 'isolate', a: side, b: [] }] };
+  const state = { ...cluster(15, 1), faults: [isolation(side)] };
   for (const width of [372, 702, WIDTH]) {
     const layout = layoutOf(state, width);
     const { partitions, islands } = networkOf(state, layout, null);
@@ -70,6 +71,15 @@ test('shouldEncloseExactlyTheSmallerSideWhenNoLineSeparatesIt', () => {
     assert.deepEqual(partitions, []);
     assert.deepEqual(enclosed.map(([name]) => name).sort(), side.toSorted());
     assert.ok(islands.length < side.length, `islands=${islands.length}`);
+  }
+});
+
+test('shouldMarkLinksButCutOffNoNodeWhenSomeTrafficStillPasses', () => {
+  for (const change of [{ oneWay: true }, { planes: ['bus'] }, { b: ['node-2'] }, { a: [] }]) {
+    const state = { ...cluster(3, 1), faults: [{ ...isolation(['node-1']), ...change }] };
+    const { partitions, islands, wires } = networkOf(state, layoutOf(state), null);
+    assert.deepEqual([partitions, islands], [[], []], JSON.stringify(change));
+    assert.ok(wires.some(wire => wire.cutAt !== null), JSON.stringify(change));
   }
 });
 

@@ -12,14 +12,16 @@ Object.assign(globalThis, {
   window: globalThis,
   document: page,
   location: new URL('http://127.0.0.1/'),
-  fetch: url => new Promise(resolve => pending.push({ url, resolve })),
+  fetch: async url => url.pathname === '/v1/fault-kinds'
+    ? { ok: true, json: () => ({ kinds: [] }) }
+    : new Promise(resolve => pending.push({ url, resolve })),
 });
 Object.defineProperty(globalThis, 'sessionStorage', { value: { getItem: () => 'token' } });
 mock.timers.enable({ apis: ['setTimeout'] });
 store.subscribe((state, replaced) => published.push([state.name, replaced]));
 
 async function respond(name, status = 200) {
-  const json = () => ({ name, generation: 0 });
+  const json = () => ({ name, generation: 0, faults: [] });
   pending.shift().resolve({ ok: status === 200, status, headers: new Headers(), json });
   await settle();
 }

@@ -23,6 +23,18 @@ export function actionButton(label, action, attributes = {}) {
 }
 
 /**
+ * Creates a small button that opens a menu beside itself.
+ * @param {string} label
+ * @param {(anchor: HTMLElement) => void} open
+ * @param {string} title
+ */
+export function menuButton(label, open, title) {
+  const button = h('button', { 'class': 'small', 'aria-haspopup': 'dialog', title }, label);
+  button.addEventListener('click', () => open(button));
+  return button;
+}
+
+/**
  * @param {HTMLElement} button
  * @param {boolean} available
  */

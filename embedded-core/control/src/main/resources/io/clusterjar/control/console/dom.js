@@ -53,7 +53,8 @@ export function setText(element, text) {
  */
 export function keepNames(text) {
   return text.split(/(\b\w{1,16}(?:-\w{1,16}){1,2}\b,?)/)
-    .map((part, i) => i % 2 ? h('span', { class: 'word' }, part) : part);
+    .flatMap(/** @returns {(Node | string)[]} */ (part, i) => i % 2 === 0
+      ? [part] : [h('span', { class: 'word' }, part), ...part.endsWith(',') ? [h('wbr')] : []]);
 }
 
 /**

@@ -1,5 +1,6 @@
 // Polls GET /v1/state and passes each response to the panels. Requests never overlap, and a hidden page sends none.
 import { ApiError, deployment, request, setDeployment } from './api.js';
+import { linkEffectOf, loadFaultKinds } from './fault-kinds.js';
 import { showNotice } from './notice.js';
 
 /** @import { State } from './types.js' */
@@ -105,6 +106,7 @@ async function poll() {
   let failure = null;
   try {
     const state = await request('GET', '/v1/state', undefined, { signal: AbortSignal.timeout(POLL_TIMEOUT_MS) });
+    await loadFaultKinds();
     if (switches === switchesBefore) publish(/** @type {State} */ (state));
   } catch (error) {
     failure = error instanceof ApiError ? error : new ApiError(0, 'unreachable', String(error));
@@ -126,6 +128,7 @@ function publish(state) {
   const identity = `${switches}/${state.generation}`;
   const replaced = identity !== shown;
   shown = identity;
+  for (const fault of state.faults) fault.linkEffect = linkEffectOf(fault.kind);
   latest = state;
   for (const listener of stateListeners) {
     try {

@@ -6,8 +6,6 @@
 
 export const SLOT_COUNT = 16384;
 const DIRECT_CLIENTS = 'clients';
-const CUT_KINDS = new Set(['partition', 'isolate', 'cut']);
-const DEGRADING_KINDS = new Set(['latency', 'loss', 'bandwidth', 'flaky', 'slice', 'close-after', 'drop-idle']);
 
 /** Compares names so that node-2 precedes node-10. */
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
@@ -163,10 +161,11 @@ export function networkFaults(state) {
   const everyone = [...state.nodes, ...state.clients].map(({ name }) => name);
   const side = (/** @type {string[]} */ names) => new Set([...names.filter(name => name !== '*'), ...state.clients
     .filter(client => names.includes('*') || names.includes(client.placedWith ?? '')).map(client => client.name)]);
-  return state.faults.filter(fault => CUT_KINDS.has(fault.kind) || DEGRADING_KINDS.has(fault.kind)).map(fault => {
-    const a = side(fault.a);
-    const b = fault.b.length > 0 ? side(fault.b) : new Set(everyone.filter(name => !a.has(name)));
-    return { fault, cuts: CUT_KINDS.has(fault.kind), a, b };
+  return state.faults.filter(fault => fault.linkEffect !== 'none').map(fault => {
+    const named = side(fault.a);
+    const a = fault.a.length > 0 ? named : new Set(everyone);
+    const b = fault.b.length > 0 ? side(fault.b) : new Set(everyone.filter(name => !named.has(name)));
+    return { fault, cuts: fault.linkEffect === 'blocks', a, b };
   });
 }
 

@@ -37,7 +37,25 @@
  * @property {string[]} a
  * @property {string[]} b
  * @property {Plane[]} planes empty unless the fault affects traffic
+ * @property {boolean} oneWay
  * @property {number} sinceMs
+ * @property {'blocks' | 'degrades' | 'none'} linkEffect added by the store, from the table of fault kinds
+ */
+
+/** @typedef {{name: string, summary: string, target: string, parameters: FaultParameter[]}} FaultKind */
+
+/**
+ * @typedef {object} FaultParameter
+ * @property {string} name
+ * @property {string} [group] the object of the request that holds the field
+ * @property {'selector' | 'duration' | 'integer' | 'number' | 'boolean' | 'text' | 'choice'} type
+ * @property {boolean} list
+ * @property {boolean} positional
+ * @property {boolean} required
+ * @property {string} [default]
+ * @property {string[]} choices
+ * @property {string} range
+ * @property {string} description
  */
 
 /**
@@ -62,6 +80,8 @@
  * @property {string} reason
  * @property {number} acknowledgedAtMs
  * @property {number} discardedAtMs
+ * @property {boolean} permitted true if Redis' guarantees permit the loss
+ * @property {string} explanation
  */
 
 /**

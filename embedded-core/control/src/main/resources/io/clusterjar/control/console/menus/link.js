@@ -1,8 +1,9 @@
-// A link's menu: adds latency to it or cuts it.
+// A link's menu: adds latency to it, cuts it, or opens the form for other faults.
 import { actionButton, select } from '../controls.js';
 import { h } from '../dom.js';
 import { act, currentState } from '../store.js';
 import { endpointsOf } from '../topology.js';
+import { openFaultMenu } from './fault.js';
 import { closePopover, openPopover } from './popover.js';
 
 const LATENCIES = ['50ms', '200ms', '1s', '5s'];
@@ -22,17 +23,13 @@ export function openLinkMenu(from, to, anchor) {
     if (await act('POST', '/v1/faults', { ...fault, ...ends })) closePopover();
   };
   const presets = LATENCIES.map(latency => actionButton(latency, () => inject({ kind: 'latency', latency })));
-  const custom = h('input', { 'aria-label': 'Other latency', 'placeholder': 'such as 750ms', 'required': true });
   const cut = actionButton('Cut link', () => inject({ kind: peer.value === ALL_PEERS ? 'isolate' : 'partition' }),
     { class: 'danger' });
-  const form = h('form', { class: 'row' }, custom, h('button', {}, 'Add latency'), cut);
-  form.addEventListener('submit', event => {
-    event.preventDefault();
-    void inject({ kind: 'latency', latency: custom.value.trim() });
-  });
+  const other = actionButton('Other fault…', () => openFaultMenu(anchor, [from, peer.value]));
   openPopover({
     title: 'Slow a link', anchor,
     content: [h('div', { class: 'row' }, h('b', {}, from), '↔', peer),
-      h('div', { 'class': 'button-grid', 'role': 'group', 'aria-label': 'Latency' }, ...presets), form],
+      h('div', { 'class': 'button-grid', 'role': 'group', 'aria-label': 'Latency' }, ...presets),
+      h('div', { class: 'row' }, cut, other)],
   });
 }

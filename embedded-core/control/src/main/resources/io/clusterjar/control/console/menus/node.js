@@ -5,6 +5,7 @@ import { formatBytes, listOf, plural } from '../format.js';
 import { act, currentState } from '../store.js';
 import { epochOf, reportersOf } from '../topology.js';
 import { clientPath, setWriting } from './client.js';
+import { openFaultMenu } from './fault.js';
 import { openLinkMenu } from './link.js';
 import { closePopover, openPopover } from './popover.js';
 import { createPrompt } from './prompt.js';
@@ -26,6 +27,7 @@ export function openNodeMenu(name, card) {
   const slow = actionButton('Slow…', () => openLinkMenu(name, null, card), { title: 'Add latency to its links' });
   const failover = actionButton('Fail over', () => act('POST', '/v1/failover', { node: name }));
   const writer = actionButton('Add writer', () => startWriter(name), { title: 'Start a writer beside this node' });
+  const other = actionButton('Other fault…', () => openFaultMenu(card, [name]), { class: 'wide' });
   const subtitle = h('span', { class: 'muted' });
   const details = h('dl');
   let shownDetails = '';
@@ -46,7 +48,8 @@ export function openNodeMenu(name, card) {
     setAvailable(isolate, !state.faults.some(fault => fault.kind === 'isolate' && fault.a.join() === name));
     setAvailable(failover, node.role === 'replica' ? node.state === 'running' : replicated);
   };
-  const buttons = h('div', { class: 'button-grid' }, crash, pause, resume, restart, isolate, slow, failover, writer);
+  const buttons = h('div', { class: 'button-grid' },
+    crash, pause, resume, restart, isolate, slow, failover, writer, other);
   // The details change in height, so they come last and never move a button under the pointer.
   openPopover({ title: name, subtitle, anchor: card, update, content: [buttons, createPrompt(name), details] });
 }

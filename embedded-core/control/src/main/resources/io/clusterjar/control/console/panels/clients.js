@@ -1,6 +1,6 @@
 // The table of clients with their write counts, and the list of lost writes.
 import { actionButton } from '../controls.js';
-import { h, keyedList, setAttributes, setText } from '../dom.js';
+import { h, keepNames, keyedList, setAttributes, setText } from '../dom.js';
 import { formatCount, formatTime, plural } from '../format.js';
 import { setWriting } from '../menus/client.js';
 import { act, subscribe } from '../store.js';
@@ -8,6 +8,7 @@ import { act, subscribe } from '../store.js';
 /** @import { Client, LostWrite } from '../types.js' */
 
 const MAX_LISTED_WRITES = 500;
+const MAX_FINDINGS = 3;
 
 /** @param {HTMLElement} panel */
 export function mountClients(panel) {
@@ -71,21 +72,34 @@ async function showLostWrites() {
     await act('GET', '/v1/lost-writes'));
   if (!report) return;
   const writes = report.writes.slice(0, MAX_LISTED_WRITES);
-  const reasons = [...new Set(writes.map(write => write.reason))];
+  const findings = [...new Map(writes.map(write => [findingOf(write), write]))]
+    .sort(([, x], [, y]) => Number(x.permitted) - Number(y.permitted)).slice(0, MAX_FINDINGS);
   const dialog = h('dialog', { 'id': 'lost-dialog', 'aria-label': 'Lost writes' },
     h('form', { method: 'dialog' }, h('h2', {}, `${plural(report.count, 'acknowledged write')} lost`),
       h('button', {}, 'Close')),
-    reasons.length === 1 && h('p', {}, reasons[0]),
+    ...findings.map(([text, write]) => h('p', {}, verdictOf(write), ' ', ...keepNames(text))),
     writes.length < report.count && h('p', { class: 'muted' }, `Showing the first ${writes.length}.`),
     !report.complete && h('p', { class: 'muted' }, 'Tracking is incomplete, so more writes may have been lost.'),
     h('div', { 'class': 'scroll', 'tabindex': 0, 'role': 'group', 'aria-label': 'List of lost writes' }, h('table', {},
       h('thead', {}, h('tr', {},
-        ...['Request', 'Client', 'Node', 'Acknowledged', 'Lost', 'Cause'].map(text => column(text)))),
+        ...['Request', 'Guarantees', 'Client', 'Node', 'Acknowledged', 'Lost', 'Cause'].map(text => column(text)))),
       h('tbody', {}, ...writes.map(write => h('tr', {},
-        h('td', {}, h('code', {}, write.request)), h('td', {}, write.client), h('td', {}, write.node),
+        h('td', {}, h('code', {}, write.request)), h('td', { title: write.explanation }, verdictOf(write)),
+        h('td', {}, write.client), h('td', {}, write.node),
         h('td', {}, formatTime(write.acknowledgedAtMs)), h('td', {}, formatTime(write.discardedAtMs)),
         h('td', { title: write.reason }, write.cause)))))));
   dialog.addEventListener('close', () => dialog.remove());
   document.body.append(dialog);
   dialog.showModal();
+}
+
+/** @param {LostWrite} write */
+function findingOf(write) {
+  return `${write.reason}; ${write.explanation}.`;
+}
+
+/** @param {LostWrite} write */
+function verdictOf({ permitted }) {
+  return h('span', { 'class': 'badge', 'data-level': permitted ? 'note' : 'bad' },
+    permitted ? 'Redis permits this' : 'not permitted');
 }

@@ -1,12 +1,12 @@
-// The active faults, each with a button that heals it.
-import { actionButton, setAvailable } from '../controls.js';
+// The active faults, each with a button that heals it, and the buttons that add a fault or a plan.
+import { actionButton, menuButton, setAvailable } from '../controls.js';
 import { h, keyedList, setAttributes, setProse, setText } from '../dom.js';
 import { formatTime } from '../format.js';
-import { act, subscribe } from '../store.js';
+import { openFaultMenu } from '../menus/fault.js';
+import { openPlanMenu } from '../menus/plan.js';
+import { act, currentState, subscribe } from '../store.js';
 
 /** @import { Fault } from '../types.js' */
-
-const SEVERE_KINDS = new Set(['partition', 'isolate', 'cut', 'crash']);
 
 /** @param {HTMLElement} panel */
 export function mountFaults(panel) {
@@ -16,7 +16,10 @@ export function mountFaults(panel) {
   const list = h('ul', { id: 'faults' });
   const render = keyedList(list, (/** @type {Fault} */ fault) => fault.id, faultRow);
   panel.tabIndex = -1;
-  panel.append(h('div', { class: 'panel-head' }, heading, healAll), h('div', { class: 'panel-body' }, empty, list));
+  const inject = menuButton('Inject…', openFaultMenu, 'Inject any kind of fault');
+  const plan = menuButton('Plan…', openPlanMenu, 'Start a fault plan');
+  panel.append(h('div', { class: 'panel-head' }, heading, inject, plan, healAll),
+    h('div', { class: 'panel-body' }, empty, list));
   subscribe(({ faults }) => {
     setText(heading, faults.length > 0 ? `Faults ${faults.length}` : 'Faults');
     setAvailable(healAll, faults.length > 0);
@@ -35,7 +38,10 @@ function faultRow(first) {
     setText(since, formatTime(fault.sinceMs));
     setAttributes(description, { title: fault.description });
     setAttributes(heal, { 'aria-label': `Heal ${fault.description}` });
-    setAttributes(element, { 'data-level': SEVERE_KINDS.has(fault.kind) ? 'bad' : 'warn' });
+    const isDown = (/** @type {string} */ name) =>
+      currentState()?.nodes.some(node => node.name === name && node.state === 'down');
+    const severe = fault.linkEffect === 'blocks' || (fault.planes.length === 0 && fault.a.some(isDown));
+    setAttributes(element, { 'data-level': severe ? 'bad' : 'warn' });
   };
   return { element, update };
 }

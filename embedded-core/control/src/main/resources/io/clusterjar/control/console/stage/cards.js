@@ -28,7 +28,7 @@ export function createCards(groupLayer, islandLayer, nodeLayer, clientLayer) {
   const renderNodes = keyedList(nodeLayer, (/** @type {NodeCard} */ card) => card.node.name, nodeCard);
   const renderClients = keyedList(clientLayer, (/** @type {ClientCard} */ card) => card.client.name, clientCard);
   return (state, groups, layout, { cutOff, islands }) => {
-    const badgesOf = badgeFactory(state, cutOff);
+    const badgesOf = badgeFactory(state, cutOff, layout.cards.width !== 'full');
     const placement = (/** @type {string} */ name) => ({ box: layout.endpoints.get(name), cutOff: cutOff.has(name) });
     renderGroups(groups.map(group => ({ group, box: layout.groups.get(group.key) })));
     renderIslands(islands);
@@ -42,9 +42,10 @@ export function createCards(groupLayer, islandLayer, nodeLayer, clientLayer) {
  * Returns a function that lists a node's problems, the most important first.
  * @param {State} state
  * @param {Set<string>} cutOff
+ * @param {boolean} brief true if a card is too narrow for the names of other nodes
  * @returns {(node: NodeInfo) => Badge[]}
  */
-function badgeFactory(state, cutOff) {
+function badgeFactory(state, cutOff, brief) {
   const suspected = reportersOf(state, 'suspects');
   const failed = reportersOf(state, 'seesFailed');
   const rivals = rivalMasters(state);
@@ -57,11 +58,12 @@ function badgeFactory(state, cutOff) {
     const candidates = [
       [rivals.has(node.name), 'contested', 'bad'],
       [failed.has(node.name), failure, 'bad'],
-      [!failed.has(node.name) && reporters.length, `suspected by ${nameOrCount(reporters)}`, 'warn'],
+      [!failed.has(node.name) && reporters.length, brief ? 'suspected' : `suspected by ${nameOrCount(reporters)}`,
+        'warn'],
       [state.kind === 'cluster' && node.clusterOk === false, CLUSTER_DOWN, 'bad'],
       [node.role === 'replica' && node.linkUp === false, 'link down', 'warn'],
       [node.migrating?.length, 'migrating', 'warn'],
-      [suspects.length, `suspects ${nameOrCount(suspects)}`, 'note'],
+      [suspects.length, `suspects ${brief ? suspects.length : nameOrCount(suspects)}`, 'note'],
     ];
     // A fault without planes is one of the node itself: of its process, its disk or its clock.
     const injected = state.faults.filter(fault => fault.planes.length === 0 && fault.a.includes(node.name));

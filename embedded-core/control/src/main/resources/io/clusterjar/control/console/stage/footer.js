@@ -19,7 +19,7 @@ export function createFooter() {
   help.addEventListener('click', () => toggle(false, dismiss));
   const hint = h('div', { id: 'hint' }, h('span', {},
     h('b', {}, 'Drag a line'), ' across the diagram to partition. ',
-    h('b', {}, 'Click a node'), ' to crash it, start a writer or run commands. ',
+    h('b', {}, 'Click a node'), ' to inject a fault, start a writer or run commands. ',
     h('b', {}, 'Click a link'), ' to slow it.'), dismiss);
   legend.append(help);
 

@@ -45,7 +45,7 @@ export function curveBetween(layout, a, b) {
   // A client's link to the far row would otherwise be hidden behind the node in the near row.
   const obstructed = layout.arrangement === 'rows' && a.height !== b.height && span < a.width
     && (a.y < layout.middle) !== (b.y < layout.middle);
-  const detour = obstructed ? 1.5 * Math.max(a.width, b.width) : 0;
+  const detour = obstructed ? 1.5 * (a.height > b.height ? a : b).width : 0;
   return { from, control: { x: (from.x + to.x) / 2 + detour, y: (from.y + to.y) / 2 + bend }, to };
 }
 

@@ -30,6 +30,7 @@ import { crossing, curveAlong, curveBetween, enclosures, separatingLine } from '
 const MAX_MESH_NODES = 12;
 /** In a large cluster, the server sums a node's bus links into one link with this receiver. */
 const ALL_PEERS = '*';
+const PLANE_COUNT = 3;
 const MAX_WIRES = 400;
 const MAX_DRAWN_PARTITIONS = 8;
 
@@ -45,8 +46,9 @@ export function networkOf(state, layout, highlighted) {
   const cuts = faults.filter(fault => fault.cuts).map((fault, i) => {
     const swap = fault.b.size > 0 && fault.b.size < fault.a.size;
     const [smaller, larger] = swap ? [fault.b, fault.a] : [fault.a, fault.b];
-    // A line would mislead if the fault leaves a node connected to both sides.
-    const complete = state.nodes.every(node => fault.a.has(node.name) || fault.b.has(node.name));
+    // A line or a frame would mislead if the fault leaves a node connected to both sides, or lets some traffic pass.
+    const complete = state.nodes.every(node => fault.a.has(node.name) !== fault.b.has(node.name))
+      && !fault.fault.oneWay && fault.fault.planes.length === PLANE_COUNT;
     const drawn = complete && i < MAX_DRAWN_PARTITIONS;
     const line = drawn ? separatingLine(boxesOf(smaller), boxesOf(larger)) : null;
     const others = new Set([...layout.endpoints.keys()].filter(name => !smaller.has(name)));

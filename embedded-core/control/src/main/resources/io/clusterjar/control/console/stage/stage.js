@@ -1,4 +1,5 @@
 // The topology panel: connects the slot strip, cards, links and gestures to the store.
+import { menuButton } from '../controls.js';
 import { h, setAttributes, setText } from '../dom.js';
 import { listOf } from '../format.js';
 import { openClientMenu } from '../menus/client.js';
@@ -55,8 +56,7 @@ class Stage {
     this.#renderCards = createCards(groups, islands, nodes, clients);
     this.#updateTraffic = createTraffic(trafficCanvas);
     this.#stage.append(groups, this.#wireCanvas, trafficCanvas, islands, nodes, clients);
-    const partitionButton = h('button', { 'class': 'small', 'aria-haspopup': 'dialog' }, 'Partition…');
-    partitionButton.addEventListener('click', () => openPartitionMenu(partitionButton));
+    const partitionButton = menuButton('Partition…', openPartitionMenu, 'Choose the sides of a partition from a list');
     panel.append(h('div', { class: 'panel-head' }, this.#strip.element, this.#strip.caption, partitionButton),
       this.#viewport, this.#footer.element, this.#preview);
     this.#listen();
