@@ -97,7 +97,7 @@ public final class AtomicResharding implements Fault {
     /** Returns a description of the slots, the target and the current step. */
     @Override
     public String description() {
-        return held + ": held at " + step;
+        return held.describe(step);
     }
 
     @Override

@@ -158,8 +158,7 @@ public final class Resharding implements Fault {
     /** Returns a description of the slots, the target and the current step. */
     @Override
     public String description() {
-        ReshardStep current = step;
-        return held + (current == null ? "" : ": " + current.description());
+        return held.describe(step);
     }
 
     @Override

@@ -43,7 +43,7 @@ class ChaosGuideTest {
 
     @Test
     @RedisStandalone
-    @RedisChaos(faults = "@0+3000 slice all rest bytes=2 way=one; @1000+1000 pause node-1", speed = 10)
+    @RedisChaos(faults = "@0s+3s slice all rest maxBytes=2 oneWay=true; @1s+1s pause node-1", speed = 10)
     void shouldCountEveryVisitWhenRepliesAreSlow(EmbeddedRedis redis, RedissonClient redisson) {
         RAtomicLong visits = redisson.getAtomicLong("visits");
         long sent = 0;

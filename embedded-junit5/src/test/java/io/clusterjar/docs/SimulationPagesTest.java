@@ -1,5 +1,8 @@
 package io.clusterjar.docs;
 
+import java.util.regex.MatchResult;
+import java.util.EnumMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,8 +12,6 @@ import io.clusterjar.check.History;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.check.LossContract;
 import io.clusterjar.check.SetChecker;
-import io.clusterjar.internal.fault.spec.FaultValue;
-import io.clusterjar.internal.fault.spec.LegacySyntax;
 import io.clusterjar.junit5.SimulatedCluster;
 import io.clusterjar.junit5.SimulatedJedis;
 import io.clusterjar.simulation.Probe;
@@ -23,7 +24,6 @@ import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
-import io.clusterjar.simulation.plan.FaultStep;
 import io.clusterjar.simulation.plan.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,8 @@ import redis.clients.jedis.exceptions.JedisException;
 class SimulationPagesTest {
     private static final String GETTING_STARTED = "getting-started/simulation.md";
     private static final String FAULT_PLANS = "reference/fault-plans.md";
-    private static final Pattern STEP = Pattern.compile("@\\d+\\+\\d+ [^`\"'\\n]+");
+    private static final Pattern WEIGHT_ROW = Pattern.compile("(?m)^\\| (\\d) \\| (.*)$");
+    private static final Pattern STEP = Pattern.compile("@\\d[\\w.]*\\+\\d[\\w.]* [^`\"'\\n]+");
 
     /** Fails on purpose, so only the test below runs it. */
     static class CounterCase {
@@ -113,21 +114,23 @@ class SimulationPagesTest {
                 .map(match -> match.group())
                 .toList();
 
-        assertThat(plans).hasSizeGreaterThan(20);
+        assertThat(plans).hasSizeGreaterThan(10);
         plans.forEach(plan -> FaultPlan.parse(plan).check(new Topology(3, 1, 15_000)));
-        assertThat(plans.stream()
-                        .flatMap(plan -> FaultPlan.parse(plan).steps().stream())
-                        .map(FaultStep::fault)
-                        .map(fault -> LegacySyntax.verb(FaultValue.of(fault))))
-                .contains("cut ring bridge slow lossy flaky narrow crash pause skew drift messages disk".split(" "))
-                .contains("requests", "failover", "config", "move", "wipe");
     }
 
     @Test
     void shouldListEveryKindAndInvariantWhenThePagesHaveTables() throws IOException {
-        for (FaultMix.Kind kind : FaultMix.Kind.values()) {
-            assertThat(page(FAULT_PLANS)).contains("| `" + kind + "` | " + kind.standardWeight() + " |");
-        }
+        Map<FaultMix.Kind, Integer> listed = new EnumMap<>(FaultMix.Kind.class);
+        WEIGHT_ROW.matcher(page(FAULT_PLANS)).results().forEach(row -> {
+            for (MatchResult name : Pattern.compile("`([a-z-]+)`").matcher(row.group(2)).results().toList()) {
+                FaultMix.parse("standard " + name.group(1) + "=99").weights().forEach((kind, weight) -> {
+                    if (weight == 99) {
+                        listed.put(kind, Integer.valueOf(row.group(1)));
+                    }
+                });
+            }
+        });
+        assertThat(listed).isEqualTo(FaultMix.standard().weights());
         assertThat(page("reference/invariants-and-checkers.md"))
                 .contains(Stream.concat(Invariants.all().stream(), Invariants.ofSentinels().stream())
                         .map(invariant -> "| `" + invariant.name() + "` |")

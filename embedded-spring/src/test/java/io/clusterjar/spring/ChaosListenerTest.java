@@ -25,7 +25,7 @@ class ChaosListenerTest {
     StringRedisTemplate redis;
 
     @Test
-    @EmbeddedRedisChaos(faults = "@0+4000 slice all rest bytes=9 way=one; @1000+2000 pause masters", speed = 10)
+    @EmbeddedRedisChaos(faults = "@0s+4s slice all rest maxBytes=9 oneWay=true; @1s+2s pause masters", speed = 10)
     void shouldCountEveryVisitWhenTheMastersPause() {
         long sent = 0;
         while (cluster.chaos().isActive()) {

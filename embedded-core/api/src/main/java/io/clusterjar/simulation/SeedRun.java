@@ -99,7 +99,7 @@ final class SeedRun implements Run, DeploymentListener {
      * @param expected the line being replayed, if any
      */
     public static SeedRun start(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
-        plan.check(settings.topology());
+        settings.checkSteps(plan);
         RedisDeployment deployment = settings.spec.startStepped(seed);
         try {
             Handles.deployment(deployment).launcher().keepReplayable();

@@ -114,7 +114,7 @@ public final class Simulation {
     public Simulation faults(FaultSource faults) {
         Objects.requireNonNull(faults, "faults");
         if (faults instanceof FaultPlan plan) {
-            plan.check(settings.topology());
+            settings.checkSteps(plan);
         }
         return with(next -> next.faults = faults);
     }

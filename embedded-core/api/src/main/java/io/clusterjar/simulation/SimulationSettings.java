@@ -1,5 +1,8 @@
 package io.clusterjar.simulation;
 
+import io.clusterjar.internal.fault.spec.Target;
+import io.clusterjar.internal.fault.spec.FaultTable;
+import io.clusterjar.simulation.plan.FaultStep;
 import io.clusterjar.DeploymentSpec;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.util.TextHash;
@@ -53,6 +56,17 @@ final class SimulationSettings implements Cloneable {
 
     public long specHash() {
         return specHash;
+    }
+
+    /** Rejects the steps that can have no effect on this deployment in virtual time. */
+    void checkSteps(FaultPlan plan) {
+        plan.check(topology());
+        for (FaultStep step : plan.steps()) {
+            if (FaultTable.of(step.fault().faultKind()).target() == Target.CLUSTER_CLOCK) {
+                throw new IllegalArgumentException(
+                        "step=" + step + " needs real time, but a simulation has virtual time; run it with chaos(..)");
+            }
+        }
     }
 
     /** Validates the plan against the duration. This is deferred because they can be set in either order. */

@@ -1,12 +1,14 @@
 package io.clusterjar.internal.chaos;
 
+import io.clusterjar.internal.deployment.Server;
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.fault.NodeFaults;
-import io.clusterjar.internal.fault.Targets;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.simulation.plan.SelectorText;
@@ -90,6 +92,10 @@ public final class ChaosController {
         int maxReplicas = topology.replicasPerMaster() + (topology.nodes() < nodes ? 1 : 0);
         Topology largest = new Topology(
                 topology.masters(), maxReplicas, topology.nodeTimeoutMs(), topology.cluster(), topology.sentinels());
+        List<String> names = Stream.concat(deployment.nodes().stream(), deployment.servers().stream())
+                .map(Server::name)
+                .distinct()
+                .toList();
         for (FaultStep step : plan.steps()) {
             FaultValue fault = FaultValue.of(step.fault());
             for (String client : fault.clientNames()) {
@@ -98,13 +104,16 @@ public final class ChaosController {
                             + ") does not exist; call clientView(\"" + client + "\") before the plan starts");
                 }
             }
-            try {
-                TopologyCheck.problem(mapNodes(fault, this::positionOf), largest)
-                        .ifPresent(reason -> {
-                            throw new IllegalArgumentException(reason);
-                        });
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("step=" + step + ": " + e.getMessage(), e);
+            Optional<String> problem = fault.selectors().stream()
+                    .flatMap(selector -> SelectorText.singles(selector).stream())
+                    .filter(single -> single instanceof Selector.Nodes || single instanceof Selector.Proxy)
+                    .filter(single -> !names.contains(single.toString()))
+                    .findFirst()
+                    .map(missing -> missing + " does not exist; the deployment has " + names)
+                    .or(() -> TopologyCheck.problem(
+                            mapNodes(fault, node -> Selector.nodes(names.indexOf(node.toString()))), largest));
+            if (problem.isPresent()) {
+                throw new IllegalArgumentException("step=" + step + ": " + problem.get());
             }
         }
     }
@@ -123,12 +132,6 @@ public final class ChaosController {
                         step.lasting(),
                         mapNodes(FaultValue.of(step.fault()), byName).spec()))
                 .toList());
-    }
-
-    private Selector positionOf(Selector node) {
-        return Selector.nodes(deployment
-                .nodes()
-                .indexOf(new Targets(deployment, false).servers(node).get(0)));
     }
 
     /** Returns the fault with each named node replaced. */

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.chaos;
 
+import java.util.function.BooleanSupplier;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
@@ -187,7 +188,9 @@ final class ChaosRun implements Chaos {
 
     @Override
     public void await() {
-        if (isActive()) {
+        boolean freezes = plan.steps().stream().anyMatch(step -> step.fault().faultKind() == ActiveFault.Kind.FREEZE);
+        BooleanSupplier frozen = () -> freezes && deployment.clock().isFrozen();
+        while (isActive()) {
             double speed =
                     launcher.runtime().followsRealTime() ? deployment.clock().speed() : 1;
             long expectedMs = (long)
@@ -195,7 +198,10 @@ final class ChaosRun implements Chaos {
             deployment
                     .await()
                     .atMost(Waiter.DEFAULT_TIMEOUT.plusMillis(expectedMs))
-                    .poll("the fault plan to end", () -> !isActive());
+                    .poll("the fault plan to end", () -> !isActive() || frozen.getAsBoolean());
+            if (isActive()) { // a freeze step ends only when the clock is advanced
+                deployment.clock().advanceUntil(() -> !isActive() || !frozen.getAsBoolean(), spec.duration());
+            }
         }
         throwUnreported();
     }

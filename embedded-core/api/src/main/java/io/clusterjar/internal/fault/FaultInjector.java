@@ -42,9 +42,7 @@ public final class FaultInjector {
         }
         Fault injected = new FaultInjector(deployment, false).resolveAndInject(fault);
         if (injected == null) {
-            throw new ClusterjarException(fault + " has no effect in the current state. "
-                    + fault.type().parameters().get(0).name() + ": "
-                    + fault.type().parameters().get(0).description());
+            throw new ClusterjarException(fault + " has no effect: it needs " + Operations.requirement(fault.kind()));
         }
         return injected;
     }

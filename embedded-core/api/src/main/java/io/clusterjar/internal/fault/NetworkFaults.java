@@ -1,5 +1,6 @@
 package io.clusterjar.internal.fault;
 
+import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.BusMessageType;
 import io.clusterjar.Fault;
@@ -51,11 +52,10 @@ public record NetworkFaults(Deployment deployment) {
 
     /** Resets the open connections that a link fault would affect. */
     public void reset(FaultValue selection) {
-        String text = selection.toString();
+        String text = "connections reset:" + FaultSyntax.formatArguments(selection);
         deployment.atSafepoint(() -> {
             network().reset(linksOf(selection), selection.number("share"));
-            String links = text.substring(text.indexOf(' ')).replace(" share=1", "");
-            deployment.launcher().recorder().record(EventKind.DEPLOYMENT, null, null, "connections reset:" + links);
+            deployment.launcher().recorder().record(EventKind.DEPLOYMENT, null, null, text);
         });
     }
 

@@ -21,6 +21,17 @@ import org.jspecify.annotations.Nullable;
  * @param step true for a plan step, which notes a rejected command in the timeline instead of throwing
  */
 record Operations(Deployment deployment, boolean step) {
+    /** Returns what an operation needs in order to have an effect. */
+    static String requirement(Kind kind) {
+        return switch (kind) {
+            case RING -> "at least four nodes";
+            case FAILOVER -> "a running replica";
+            case MOVE -> "another master that has keys in a slot that is not migrating";
+            case WIPE -> "a replica that is up";
+            default -> "a running node";
+        };
+    }
+
     /** Cuts each node off from the nodes opposite it. */
     @Nullable
     Fault ring(FaultValue fault, List<String> ring) {

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.reshard;
 
+import io.clusterjar.internal.fault.spec.Parameter;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
@@ -51,9 +52,7 @@ public final class HeldMigration implements Resettable {
     }
 
     public void register() {
-        FaultValue value = FaultValue.ofNode(
-                ActiveFault.Kind.MIGRATION, target.name(), "slot", slots.get(0), "count", slots.size());
-        cluster.faultRegistry().inject(value, null, () -> fault);
+        cluster.faultRegistry().inject(value(), null, () -> fault);
         cluster.heldMigrations().add(this);
         cluster.addResettable(this);
     }
@@ -86,10 +85,12 @@ public final class HeldMigration implements Resettable {
         return active && !cluster.isClosed();
     }
 
-    @Override
-    public String toString() {
-        return (slots.size() == 1 ? "slot " + slots.get(0) : slots.size() + " slots starting at " + slots.get(0))
-                + (atomic ? " migrating atomically to " : " migrating to ")
-                + target.name();
+    /** Returns the description of the migration, with the step that it has reached, if any. */
+    public String describe(@Nullable Enum<?> step) {
+        return value().with("step", step == null ? null : Parameter.kebabCase(step)).toString();
+    }
+
+    private FaultValue value() {
+        return FaultValue.ofNode(ActiveFault.Kind.MIGRATION, target.name(), "slot", slots.get(0), "count", slots.size(), "atomic", atomic);
     }
 }

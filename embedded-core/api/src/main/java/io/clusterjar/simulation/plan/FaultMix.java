@@ -142,7 +142,7 @@ public final class FaultMix implements FaultSource {
     }
 
     /**
-     * Parses the text form.
+     * Parses the text form. A kind may also have the name of its fault, such as {@code latency} for {@code slow}.
      *
      * @throws IllegalArgumentException if the text is malformed
      */
@@ -172,12 +172,27 @@ public final class FaultMix implements FaultSource {
 
     private static Kind kind(String name) {
         for (Kind kind : Kind.values()) {
-            if (kind.toString().equals(name)) {
+            if (kind.toString().equals(name) || currentName(kind).equals(name)) {
                 return kind;
             }
         }
         throw new IllegalArgumentException(
-                "kind=" + name + " must be " + RATE_OPTION + " or one of " + Arrays.toString(Kind.values()));
+                "kind=" + name + " must be " + RATE_OPTION + " or one of " + Arrays.stream(Kind.values()).map(FaultMix::currentName).toList());
+    }
+
+    /** Returns the name of the fault that a kind generates, where the kind has an older name. */
+    private static String currentName(Kind kind) {
+        return switch (kind) {
+            case ISOLATION -> "isolate";
+            case LOSSY -> "loss";
+            case SLOW -> "latency";
+            case NARROW -> "bandwidth";
+            case REQUESTS -> "request";
+            case CLOSE -> "close-after";
+            case IDLE -> "drop-idle";
+            case RELOCATE -> "address";
+            default -> kind.toString();
+        };
     }
 
     /**

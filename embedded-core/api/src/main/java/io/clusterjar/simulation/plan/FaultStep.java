@@ -1,5 +1,6 @@
 package io.clusterjar.simulation.plan;
 
+import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.fault.spec.FaultValue;
@@ -53,9 +54,12 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
 
     /** Returns the text in replay lines and hashes: that of release 0.1.0, if that release has the fault. */
     String stableText() {
-        return fault instanceof GeneralSpec
-                ? toString()
-                : "@" + at.toMillis() + "+" + lasting.toMillis() + " " + LegacySyntax.format(FaultValue.of(fault));
+        if (fault instanceof GeneralSpec) {
+            return toString();
+        }
+        String old = "@" + at.toMillis() + "+" + lasting.toMillis() + " " + LegacySyntax.format(FaultValue.of(fault));
+        boolean quoteIsOpen = FaultSyntax.split(old + ";" + old, ";").size() < 2; // it would swallow the next step
+        return quoteIsOpen ? toString() : old;
     }
 
     @Override

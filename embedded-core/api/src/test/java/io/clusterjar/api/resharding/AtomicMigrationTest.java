@@ -132,7 +132,7 @@ class AtomicMigrationTest {
             held.advanceTo(AtomicReshardStep.HANDOFF);
             cluster.clock().advance(Duration.ofSeconds(20));
             assertThat(source.execute("GET", KEY)).isEqualTo("0");
-            assertThat(cluster.faults()).singleElement().asString().contains("migrating atomically");
+            assertThat(cluster.faults()).singleElement().asString().startsWith("migration ").contains(" atomic=true step=");
         }
 
         assertThatThrownBy(() -> source.execute("GET", KEY)).hasMessageStartingWith("MOVED");

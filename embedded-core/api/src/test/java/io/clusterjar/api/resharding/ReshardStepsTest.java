@@ -128,7 +128,7 @@ class ReshardStepsTest {
     void shouldReportItsStepAndRejectEarlierOnes() {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.OPENED);
         assertThat(cluster.faults())
-                .containsExactly("slot " + slot + " migrating to " + target.name() + ": open, no key has moved");
+                .containsExactly("migration " + target.name() + " slot=" + slot + " step=opened");
         held.advanceTo(ReshardStep.ALL_MOVED);
         assertThat(held.step()).isEqualTo(ReshardStep.ALL_MOVED);
         assertThatThrownBy(() -> held.advanceTo(ReshardStep.HALF_MOVED))

@@ -32,15 +32,20 @@ public final class FaultSyntax {
 
     private FaultSyntax() {}
 
-    /** Writes the targets, and the options that differ from their defaults. */
     static String format(FaultValue fault) {
-        StringBuilder out = new StringBuilder(fault.type().name());
+        // Without a share, cut is the old spelling of a partition.
+        boolean ambiguous = fault.kind() == Kind.CUT && !fault.isSet("share");
+        return fault.type().name() + formatArguments(fault) + (ambiguous ? " share=1" : "");
+    }
+
+    /** Formats the targets, and the options that differ from their defaults, each after a space. */
+    public static String formatArguments(FaultValue fault) {
+        StringBuilder out = new StringBuilder();
         fault.arguments().forEach((name, value) -> {
             Parameter parameter = fault.type().parameter(name);
             if (parameter.isPositional()) {
                 out.append(' ').append(value);
-            } else if (fault.isSet(name) || (fault.kind() == Kind.CUT && name.equals("share"))) {
-                // Without a share, cut is the old spelling of a partition.
+            } else if (fault.isSet(name)) {
                 out.append(' ').append(name).append('=').append(parameter.format(value));
             }
         });

@@ -180,7 +180,9 @@ public final class FaultTable {
                         .check(FaultTable::checkLoading);
             case MIGRATION ->
                 new FaultType(kind, Target.MIGRATION, "reshard", "A slot migration that is held at one of its steps.")
-                        .with(slot("slot", "The first slot."), integer("count", Range.ANY, "The number of slots."));
+                        .with(slot("slot", "The first slot."), integer("count", Range.atLeast(1), "The number of slots.").orElse(1),
+Parameter.flag("atomic", "True for an atomic migration."),
+new Parameter("step", Parameter.Type.TEXT, Range.ANY, "The step, in a description.").optional());
             case RING ->
                 new FaultType(kind, OPERATION, "", "Partitions a ring of nodes, so that each sees another majority.")
                         .with(Parameter.target("a", Range.NODES, "The nodes on the ring; at least four."));

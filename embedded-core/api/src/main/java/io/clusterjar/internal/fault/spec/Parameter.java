@@ -246,7 +246,8 @@ public final class Parameter {
         return new IllegalArgumentException(name + "=" + value + " " + problem);
     }
 
-    static String kebabCase(Object value) {
+    /** Returns the text form of an enum constant or another choice. */
+    public static String kebabCase(Object value) {
         String text = value instanceof Enum<?> constant ? constant.name() : value.toString();
         return text.toLowerCase(Locale.ROOT).replace('_', '-');
     }
