@@ -1,8 +1,5 @@
 package io.clusterjar.docs;
 
-import java.util.regex.MatchResult;
-import java.util.EnumMap;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,7 +26,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -122,7 +122,10 @@ class SimulationPagesTest {
     void shouldListEveryKindAndInvariantWhenThePagesHaveTables() throws IOException {
         Map<FaultMix.Kind, Integer> listed = new EnumMap<>(FaultMix.Kind.class);
         WEIGHT_ROW.matcher(page(FAULT_PLANS)).results().forEach(row -> {
-            for (MatchResult name : Pattern.compile("`([a-z-]+)`").matcher(row.group(2)).results().toList()) {
+            for (MatchResult name : Pattern.compile("`([a-z-]+)`")
+                    .matcher(row.group(2))
+                    .results()
+                    .toList()) {
                 FaultMix.parse("standard " + name.group(1) + "=99").weights().forEach((kind, weight) -> {
                     if (weight == 99) {
                         listed.put(kind, Integer.valueOf(row.group(1)));

@@ -154,7 +154,7 @@ class TimelineReportTest {
     void shouldWriteNothingWhenFilesAreDisabled() {
         String message = failures(CrashCase.class, "none").get(0).getMessage();
 
-        assertThat(message).contains("crash of").doesNotContain("Full timeline");
+        assertThat(message).contains("crash node-").doesNotContain("Full timeline");
     }
 
     @Test

@@ -1,14 +1,14 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.internal.fault.spec.Target;
-import io.clusterjar.internal.fault.spec.FaultTable;
-import io.clusterjar.simulation.plan.FaultStep;
 import io.clusterjar.DeploymentSpec;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.util.TextHash;
+import io.clusterjar.internal.fault.spec.FaultTable;
+import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
+import io.clusterjar.simulation.plan.FaultStep;
 import io.clusterjar.simulation.plan.Topology;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,13 +1,11 @@
 package io.clusterjar.internal.chaos;
 
-import io.clusterjar.internal.deployment.Server;
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
 import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.NodeFaults;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
@@ -19,7 +17,9 @@ import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.simulation.plan.Topology;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the fault plans of one live deployment, one at a time, and keeps the latest. Thread-safe. */

@@ -1,6 +1,5 @@
 package io.clusterjar.internal.chaos;
 
-import java.util.function.BooleanSupplier;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

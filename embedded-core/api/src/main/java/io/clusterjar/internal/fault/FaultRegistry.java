@@ -136,22 +136,6 @@ public final class FaultRegistry {
         return active;
     }
 
-    /**
-     * Heals a fault, like {@link Fault#close}. Must not be called at a safepoint, because a restart or a migration
-     * needs running nodes.
-     *
-     * @return false if no active fault has this ID
-     */
-    public boolean heal(long id) {
-        for (Entry entry : active()) {
-            if (entry.id == id) {
-                entry.fault.close();
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Heals request faults, then all link and message faults together, then TCP faults. Called at a safepoint. */
     public void healNetwork() {
         activeOn(Target.REQUESTS).forEach(Fault::close);

@@ -1,6 +1,5 @@
 package io.clusterjar.internal.fault;
 
-import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.BusMessageType;
 import io.clusterjar.Fault;
@@ -9,6 +8,7 @@ import io.clusterjar.Plane;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.fault.spec.FaultSyntax;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.internal.timeline.EventKind;

@@ -1,6 +1,5 @@
 package io.clusterjar.internal.reshard;
 
-import io.clusterjar.internal.fault.spec.Parameter;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
@@ -8,6 +7,7 @@ import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Resettable;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.fault.spec.Parameter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -87,10 +87,19 @@ public final class HeldMigration implements Resettable {
 
     /** Returns the description of the migration, with the step that it has reached, if any. */
     public String describe(@Nullable Enum<?> step) {
-        return value().with("step", step == null ? null : Parameter.kebabCase(step)).toString();
+        return value().with("step", step == null ? null : Parameter.kebabCase(step))
+                .toString();
     }
 
     private FaultValue value() {
-        return FaultValue.ofNode(ActiveFault.Kind.MIGRATION, target.name(), "slot", slots.get(0), "count", slots.size(), "atomic", atomic);
+        return FaultValue.ofNode(
+                ActiveFault.Kind.MIGRATION,
+                target.name(),
+                "slot",
+                slots.get(0),
+                "count",
+                slots.size(),
+                "atomic",
+                atomic);
     }
 }

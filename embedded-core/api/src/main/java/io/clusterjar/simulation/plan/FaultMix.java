@@ -176,8 +176,8 @@ public final class FaultMix implements FaultSource {
                 return kind;
             }
         }
-        throw new IllegalArgumentException(
-                "kind=" + name + " must be " + RATE_OPTION + " or one of " + Arrays.stream(Kind.values()).map(FaultMix::currentName).toList());
+        throw new IllegalArgumentException("kind=" + name + " must be " + RATE_OPTION + " or one of "
+                + Arrays.stream(Kind.values()).map(FaultMix::currentName).toList());
     }
 
     /** Returns the name of the fault that a kind generates, where the kind has an older name. */

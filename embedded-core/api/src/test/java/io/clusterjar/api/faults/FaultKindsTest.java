@@ -1,10 +1,5 @@
 package io.clusterjar.api.faults;
 
-import io.clusterjar.simulation.SeedResult;
-import io.clusterjar.runtime.VirtualTimeRuntime;
-import io.clusterjar.runtime.NodeRuntime;
-import io.clusterjar.access.Handles;
-import io.clusterjar.Chaos;
 import static io.clusterjar.RequestPattern.anyRequest;
 import static io.clusterjar.RequestPattern.command;
 import static io.clusterjar.RequestPattern.reads;
@@ -17,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.clusterjar.ActiveFault;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.BusMessageType;
+import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Cut;
@@ -31,7 +27,11 @@ import io.clusterjar.Plane;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisError;
 import io.clusterjar.ReshardStep;
+import io.clusterjar.access.Handles;
+import io.clusterjar.runtime.NodeRuntime;
+import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.simulation.Run;
+import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -44,12 +44,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Takes every kind of fault from Java to its spec, its text, and back into a deployment and a plan. */
 class FaultKindsTest {
+    private static final Logger LOGGER = Logger.getLogger("io.clusterjar");
     private static final Duration START = ofMillis(203);
     private static final Duration LENGTH = ofSeconds(2);
     private static final Set<Kind> REAL_TIME = EnumSet.of(Kind.SPEED, Kind.FREEZE);
@@ -86,35 +91,71 @@ class FaultKindsTest {
                                 List.of(it.node(1), it.node(2)),
                                 Cut.RESET.on(Plane.BUS).oneWay())),
                 new Case("isolate node-1,client(app)", it -> it.network().isolate(it.node(0), it.clientView("app"))),
-                new Case("cut node-1 rest mode=hold share=1", it -> it.network().linksOf(it.node(0)).cut(CutMode.HOLD)),
+                new Case(
+                        "cut node-1 rest mode=hold share=1",
+                        it -> it.network().linksOf(it.node(0)).cut(CutMode.HOLD)),
                 new Case("latency node-1 node-4 latency=0.25ms jitter=1.5s", it -> it.network()
                         .link(it.node(0), it.node(3))
                         .latency(Duration.ofNanos(250_000), ofMillis(1500))),
-                new Case("loss all rest probability=0.3 share=0.5", it -> it.network().allLinks().share(0.5).loss(0.3)),
-                new Case("bandwidth all clients bytesPerSecond=10 oneWay=true", it -> it.network().repliesToClients().bandwidth(10)),
-                new Case("flaky node-2 rest up=100ms down=1s", it -> it.network().linksOf(it.node(1)).flaky(ofMillis(100), ofSeconds(1))),
-                new Case("slice clients all maxBytes=3 gap=20ms oneWay=true", it -> it.network().requestsFromClients().slice(3, ofMillis(20))),
-                new Case("close-after all rest bytes=9 planes=client", it -> it.network().allLinks().on(Plane.CLIENT).closeAfter(9)),
-                new Case("drop-idle node-1 rest timeout=10ms", it -> it.network().linksOf(it.node(0)).dropIdle(ofMillis(10))),
-                new Case("hold-messages node-1 node-2", it -> it.network().messages().from(it.node(0)).to(it.node(1)).hold()),
-                new Case("drop-messages all node-2 types=ping", it -> it.network().messages(BusMessageType.PING).to(it.node(1)).drop()),
-                new Case("duplicate-messages all all", it -> it.network().messages().duplicate()),
+                new Case(
+                        "loss all rest probability=0.3 share=0.5",
+                        it -> it.network().allLinks().share(0.5).loss(0.3)),
+                new Case(
+                        "bandwidth all clients bytesPerSecond=10 oneWay=true",
+                        it -> it.network().repliesToClients().bandwidth(10)),
+                new Case(
+                        "flaky node-2 rest up=100ms down=1s",
+                        it -> it.network().linksOf(it.node(1)).flaky(ofMillis(100), ofSeconds(1))),
+                new Case(
+                        "slice clients all maxBytes=3 gap=20ms oneWay=true",
+                        it -> it.network().requestsFromClients().slice(3, ofMillis(20))),
+                new Case(
+                        "close-after all rest bytes=9 planes=client",
+                        it -> it.network().allLinks().on(Plane.CLIENT).closeAfter(9)),
+                new Case(
+                        "drop-idle node-1 rest timeout=10ms",
+                        it -> it.network().linksOf(it.node(0)).dropIdle(ofMillis(10))),
+                new Case("hold-messages node-1 node-2", it -> it.network()
+                        .messages()
+                        .from(it.node(0))
+                        .to(it.node(1))
+                        .hold()),
+                new Case("drop-messages all node-2 types=ping", it -> it.network()
+                        .messages(BusMessageType.PING)
+                        .to(it.node(1))
+                        .drop()),
+                new Case(
+                        "duplicate-messages all all",
+                        it -> it.network().messages().duplicate()),
                 new Case("tcp-retries retries=0", it -> it.network().tcpRetries(0)));
     }
 
     private static List<Case> requestCases() {
         return List.of(
-                new Case("request node-1 commands=GET,SET key=* first=2 error=LOADING", it -> it.when(command("SET", "GET").key("*").on(it.node(0)).first(2)).answerError(RedisError.LOADING)),
-                new Case("request all access=writes error=\"ERR a; \\\"b\\\", c\"", it -> it.when(writes()).answerError("ERR a; \"b\", c")),
-                new Case("request all argument=k1 client=app delay=300ms", it -> it.when(anyRequest().with("k1").from(it.clientView("app"))).delay(ofMillis(300))),
-                new Case("request all access=reads nth=2 drop=within-reply", it -> it.when(reads().nth(2)).dropConnection(Moment.WITHIN_REPLY)),
-                new Case("request all access=reads first=3 moved=node-2", it -> it.when(reads().first(3)).answerMoved(it.node(1))),
-                new Case("request all access=reads nth=1 ask=node-2", it -> it.when(reads().nth(1)).answerAsk(it.node(1))),
-                new Case("request all access=reads reply=ok", it -> it.when(reads()).answerOk()),
-                new Case("request all access=writes reply=nil", it -> it.when(writes()).answer(null)),
-                new Case("request all access=reads string=\"a\\nb\"", it -> it.when(reads()).answer("a\nb")),
-                new Case("request all access=reads integer=-7", it -> it.when(reads()).answer(-7)),
-                new Case("request all access=reads array=a,\"\",\"b,c\"", it -> it.when(reads()).answer(List.of("a", "", "b,c"))));
+                new Case("request node-1 commands=GET,SET key=* first=2 error=LOADING", it -> it.when(
+                                command("SET", "GET").key("*").on(it.node(0)).first(2))
+                        .answerError(RedisError.LOADING)),
+                new Case("request all access=writes error=\"ERR a; \\\"b\\\", c\"", it -> it.when(writes())
+                        .answerError("ERR a; \"b\", c")),
+                new Case("request all argument=k1 client=app delay=300ms", it -> it.when(
+                                anyRequest().with("k1").from(it.clientView("app")))
+                        .delay(ofMillis(300))),
+                new Case("request all access=reads nth=2 drop=within-reply", it -> it.when(reads().nth(2))
+                        .dropConnection(Moment.WITHIN_REPLY)),
+                new Case("request all access=reads first=3 moved=node-2", it -> it.when(reads().first(3))
+                        .answerMoved(it.node(1))),
+                new Case("request all access=reads nth=1 ask=node-2", it -> it.when(reads().nth(1))
+                        .answerAsk(it.node(1))),
+                new Case("request all access=reads reply=ok", it -> it.when(reads())
+                        .answerOk()),
+                new Case("request all access=writes reply=nil", it -> it.when(writes())
+                        .answer(null)),
+                new Case("request all access=reads string=\"a\\nb\"", it -> it.when(reads())
+                        .answer("a\nb")),
+                new Case("request all access=reads integer=-7", it -> it.when(reads())
+                        .answer(-7)),
+                new Case("request all access=reads array=a,\"\",\"b,c\"", it -> it.when(reads())
+                        .answer(List.of("a", "", "b,c"))));
     }
 
     private static List<Case> nodeCases() {
@@ -123,16 +164,22 @@ class FaultKindsTest {
                 new Case("crash node-1 powerLoss=true", it -> it.node(0).crash(CrashMode.POWER_LOSS)),
                 new Case("fail-fsync node-1", it -> it.node(0).disk().failFsync()),
                 new Case("full-disk node-1", it -> it.node(0).disk().full()),
-                new Case("slow-disk node-1 duration=400ms", it -> it.node(0).disk().slow(ofMillis(400))),
+                new Case(
+                        "slow-disk node-1 duration=400ms",
+                        it -> it.node(0).disk().slow(ofMillis(400))),
                 new Case("skew node-1 offset=-1h", it -> it.node(0).clock().skew(Duration.ofHours(-1))),
                 new Case("drift node-1 rate=2.5", it -> it.node(0).clock().drift(2.5)),
                 new Case("address node-4 oldAddress=silent", it -> it.node(3).restartAtNewAddress(OldAddress.SILENT)),
                 new Case("address node-4 successor=node-5", it -> it.node(3).restartAtNewAddress(it.node(4))),
                 new Case("loading node-4", it -> it.node(3).holdLoading(LoadCause.RESTART)),
                 built("ring node-1,node-2,node-3,node-4", Kind.RING, Map.of("a", "node-1,node-2,node-3,node-4")),
-                new Case("bridge node-1 node-2", "partition node-1 node-2", it -> it.network().partition(it.node(0), it.node(1))),
+                new Case("bridge node-1 node-2", "partition node-1 node-2", it -> it.network()
+                        .partition(it.node(0), it.node(1))),
                 built("failover node-4 mode=force", Kind.FAILOVER, Map.of("node", "node-4", "mode", "force")),
-                built("config node-1 name=min-replicas-to-write value=3", Kind.CONFIG, Map.of("node", "node-1", "name", "min-replicas-to-write", "value", 3)),
+                built(
+                        "config node-1 name=min-replicas-to-write value=3",
+                        Kind.CONFIG,
+                        Map.of("node", "node-1", "name", "min-replicas-to-write", "value", 3)),
                 built("move node-2 from=0", Kind.MOVE, Map.of("node", "node-2", "from", 0)),
                 built("wipe node-4", Kind.WIPE, Map.of("node", "node-4")));
     }
@@ -140,6 +187,17 @@ class FaultKindsTest {
     /** Returns the case of a kind that has no Java method of its own. */
     private static Case built(String text, Kind kind, Map<String, ?> arguments) {
         return new Case(text, it -> it.inject(FaultSpec.of(kind, arguments)));
+    }
+
+    /** A node warns when its disk is full. */
+    @BeforeAll
+    static void silenceWarnings() {
+        LOGGER.setLevel(Level.SEVERE);
+    }
+
+    @AfterAll
+    static void restoreWarnings() {
+        LOGGER.setLevel(null);
     }
 
     @Test
@@ -166,7 +224,11 @@ class FaultKindsTest {
 
         assertThat(listed).containsExactly(each.listed, each.listed);
         assertThat(FaultSpec.parse(each.text)).hasToString(each.text);
-        assertThat(fromJava).as(each.text).isNotEqualTo(WITHOUT_FAULT).isEqualTo(fromText).isEqualTo(fromPlan);
+        assertThat(fromJava)
+                .as(each.text)
+                .isNotEqualTo(WITHOUT_FAULT)
+                .isEqualTo(fromText)
+                .isEqualTo(fromPlan);
     }
 
     /**
@@ -182,16 +244,18 @@ class FaultKindsTest {
                         .nodeTimeout(ofSeconds(1))
                         .config("appendonly", "yes")
                         .config("appendfsync", "always"))
-                .faults(FaultPlan.parse("@204ms+1ms isolate node-3 mode=reset; @500ms+1s isolate node-3").with(START, Duration.ofHours(1), FaultSpec.parse(step)))
+                .faults(FaultPlan.parse("@204ms+1ms isolate node-3 mode=reset; @500ms+1s isolate node-3")
+                        .with(START, Duration.ofHours(1), FaultSpec.parse(step)))
                 .duration(START.plus(LENGTH).plusMillis(1))
                 .workload(run -> {
                     run.deployment().clientView("app");
                     send(run, run.client("app"), 0, seen);
                     run.schedule(START, () -> injection.accept(run));
                     run.schedule(START.plus(LENGTH), () -> {
-                        NodeRuntime runtime = Handles.deployment(run.deployment()).launcher().runtime();
-long traffic = ((VirtualTimeRuntime) runtime).traceHash();
-observed.add(traffic + " " + seen.hashCode());
+                        NodeRuntime runtime =
+                                Handles.deployment(run.deployment()).launcher().runtime();
+                        long traffic = ((VirtualTimeRuntime) runtime).traceHash();
+                        observed.add(traffic + " " + seen.hashCode());
                         run.fail("observed", "The repair is not part of the effect");
                     });
                 })

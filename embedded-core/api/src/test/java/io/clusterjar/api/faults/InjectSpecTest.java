@@ -92,7 +92,9 @@ class InjectSpecTest {
             Fault fault = inject(text);
             ActiveFault listed = cluster.activeFault(fault).orElseThrow();
 
-            List.<Runnable>of(listed::close, cluster::healAll, cluster::reset).get(way).run();
+            List.<Runnable>of(listed::close, cluster::healAll, cluster::reset)
+                    .get(way)
+                    .run();
 
             cluster.await().fastForward().until("the repair", () -> !fault.isActive());
             cluster.await().fastForward().converged();

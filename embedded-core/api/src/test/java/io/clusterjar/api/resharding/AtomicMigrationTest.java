@@ -132,7 +132,11 @@ class AtomicMigrationTest {
             held.advanceTo(AtomicReshardStep.HANDOFF);
             cluster.clock().advance(Duration.ofSeconds(20));
             assertThat(source.execute("GET", KEY)).isEqualTo("0");
-            assertThat(cluster.faults()).singleElement().asString().startsWith("migration ").contains(" atomic=true step=");
+            assertThat(cluster.faults())
+                    .singleElement()
+                    .asString()
+                    .startsWith("migration ")
+                    .contains(" atomic=true step=");
         }
 
         assertThatThrownBy(() -> source.execute("GET", KEY)).hasMessageStartingWith("MOVED");

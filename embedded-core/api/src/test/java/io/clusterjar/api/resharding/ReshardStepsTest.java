@@ -127,8 +127,7 @@ class ReshardStepsTest {
     @Test
     void shouldReportItsStepAndRejectEarlierOnes() {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.OPENED);
-        assertThat(cluster.faults())
-                .containsExactly("migration " + target.name() + " slot=" + slot + " step=opened");
+        assertThat(cluster.faults()).containsExactly("migration " + target.name() + " slot=" + slot + " step=opened");
         held.advanceTo(ReshardStep.ALL_MOVED);
         assertThat(held.step()).isEqualTo(ReshardStep.ALL_MOVED);
         assertThatThrownBy(() -> held.advanceTo(ReshardStep.HALF_MOVED))

@@ -57,14 +57,14 @@ class FaultRegistryTest {
     }
 
     @Test
-    void shouldHealOnlyThatFaultWhenGivenItsId() {
+    void shouldHealOnlyThatFaultWhenItsEntryIsClosed() {
         List<Fault> faults = injectOneOfEach();
 
         for (int id = faults.size(); id >= 1; id--) {
-            assertThat(registry.heal(id)).isTrue();
+            cluster.activeFaults().get(id - 1).close();
             assertThat(faults.get(id - 1).isActive()).isFalse();
             assertThat(cluster.faults()).hasSize(id - 1);
-            assertThat(registry.heal(id)).isFalse();
+            assertThat(ids()).doesNotContain((long) id);
         }
         assertThat(replica.isRunning()).isTrue();
     }
@@ -94,7 +94,7 @@ class FaultRegistryTest {
         replica.clock().skew(Duration.ofSeconds(2));
 
         assertThat(ids()).containsExactly(2L);
-        assertThat(registry.heal(1)).isFalse();
+        assertThat(ids()).doesNotContain(1L);
         assertThat(replica.clock().skew()).isEqualTo(Duration.ofSeconds(2));
     }
 
@@ -114,6 +114,6 @@ class FaultRegistryTest {
         cluster.close();
 
         assertThat(registry.active()).isEmpty();
-        assertThat(registry.heal(1)).isFalse();
+        assertThat(ids()).doesNotContain(1L);
     }
 }

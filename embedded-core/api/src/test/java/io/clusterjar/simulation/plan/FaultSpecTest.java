@@ -98,7 +98,8 @@ class FaultSpecTest {
 
     @Test
     void shouldHaveOneHashAndReplayTextWhenTheSpellingDiffers() {
-        FaultPlan current = FaultPlan.parse("\ufeff@5s+30s latency node-1 latency=200ms\r\n@1m+1s tcp-retries retries=3");
+        FaultPlan current =
+                FaultPlan.parse("\ufeff@5s+30s latency node-1 latency=200ms\r\n@1m+1s tcp-retries retries=3");
 
         assertThat(current.inOneLine())
                 .isEqualTo("@5000+30000 slow node-1 rest latency=200000 jitter=0; @60s+1s tcp-retries retries=3");
@@ -118,6 +119,7 @@ class FaultSpecTest {
 
     @Test
     void shouldAcceptTheNamesOfFaultsInAMix() {
-        assertThat(FaultMix.parse("standard latency=9 drop-idle=3")).isEqualTo(FaultMix.parse("standard slow=9 idle=3"));
+        assertThat(FaultMix.parse("standard latency=9 drop-idle=3"))
+                .isEqualTo(FaultMix.parse("standard slow=9 idle=3"));
     }
 }

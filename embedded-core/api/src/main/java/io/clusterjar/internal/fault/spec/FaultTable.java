@@ -33,18 +33,12 @@ public final class FaultTable {
     private static final int MAX_DRIFT = 100;
     private static final int MAX_SPEED = 10_000;
     private static final Set<String> ADDRESS_PARAMETERS = Set.of("port", "tls-port", "bind");
-    private static final List<FaultType> ROWS =
-            Arrays.stream(Kind.values()).map(FaultTable::row).toList();
 
     private FaultTable() {}
 
     /** Returns the rows in the order of {@link Kind}. */
     public static List<FaultType> all() {
-        return ROWS;
-    }
-
-    public static FaultType of(Kind kind) {
-        return ROWS.get(kind.ordinal());
+        return Arrays.stream(Kind.values()).map(FaultTable::of).toList();
     }
 
     /**
@@ -53,21 +47,22 @@ public final class FaultTable {
      * @throws FaultArgumentException if there is none
      */
     public static FaultType named(String name) {
-        for (FaultType row : ROWS) {
-            if (row.name().equals(Parameter.kebabCase(name))) {
-                return row;
+        for (Kind kind : Kind.values()) {
+            if (Parameter.kebabCase(kind).equals(Parameter.kebabCase(name))) {
+                return of(kind);
             }
         }
         throw new FaultArgumentException(
                 "kind",
                 name + " is not a kind of fault; use one of "
-                        + ROWS.stream()
+                        + all().stream()
                                 .filter(FaultType::isInjectable)
                                 .map(FaultType::name)
                                 .toList());
     }
 
-    private static FaultType row(Kind kind) {
+    /** Builds the row of a kind. Building them all at once would slow down the first fault of a JVM. */
+    public static FaultType of(Kind kind) {
         return switch (kind) {
             case PARTITION ->
                 new FaultType(kind, Target.PARTITION, "partition", "Separates two groups from each other.")
@@ -180,9 +175,13 @@ public final class FaultTable {
                         .check(FaultTable::checkLoading);
             case MIGRATION ->
                 new FaultType(kind, Target.MIGRATION, "reshard", "A slot migration that is held at one of its steps.")
-                        .with(slot("slot", "The first slot."), integer("count", Range.atLeast(1), "The number of slots.").orElse(1),
-Parameter.flag("atomic", "True for an atomic migration."),
-new Parameter("step", Parameter.Type.TEXT, Range.ANY, "The step, in a description.").optional());
+                        .with(
+                                slot("slot", "The first slot."),
+                                integer("count", Range.atLeast(1), "The number of slots.")
+                                        .orElse(1),
+                                Parameter.flag("atomic", "True for an atomic migration."),
+                                new Parameter("step", Parameter.Type.TEXT, Range.ANY, "The step, in a description.")
+                                        .optional());
             case RING ->
                 new FaultType(kind, OPERATION, "", "Partitions a ring of nodes, so that each sees another majority.")
                         .with(Parameter.target("a", Range.NODES, "The nodes on the ring; at least four."));
@@ -240,7 +239,7 @@ new Parameter("step", Parameter.Type.TEXT, Range.ANY, "The step, in a descriptio
     }
 
     private static void checkLoading(FaultValue fault) {
-        if (fault.isSet("cause") && !Range.REPLICAS.test().test(fault.selector("node"))) {
+        if (fault.isSet("cause") && !Range.REPLICAS.contains(fault.selector("node"))) {
             throw new FaultArgumentException(
                     "node", "node=" + fault.selector("node") + " must be replicas for cause=full-sync");
         }

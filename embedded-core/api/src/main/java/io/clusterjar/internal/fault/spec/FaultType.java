@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@link FaultTable}: one kind of fault. Immutable once it is in the table. */
+/** A row of {@link FaultTable}: one kind of fault. Immutable once the table has built it. */
 public final class FaultType {
     private final ActiveFault.Kind kind;
     private final Target target;

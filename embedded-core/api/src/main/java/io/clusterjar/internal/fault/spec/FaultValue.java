@@ -33,8 +33,13 @@ public final class FaultValue {
      * @throws FaultArgumentException if an argument is invalid, unknown or missing
      */
     public static FaultValue of(Kind kind, Map<String, ?> given) {
-        FaultType type = FaultTable.of(kind);
-        given.keySet().forEach(type::parameter);
+        return of(FaultTable.of(kind), given);
+    }
+
+    private static FaultValue of(FaultType type, Map<String, ?> given) {
+        for (String name : given.keySet()) {
+            type.parameter(name);
+        }
         Map<String, Object> arguments = new LinkedHashMap<>();
         for (Parameter parameter : type.parameters()) {
             String name = parameter.name();
@@ -68,7 +73,7 @@ public final class FaultValue {
 
     /** Returns a copy with other arguments, given as names and values in turn. */
     public FaultValue with(@Nullable Object... namesAndValues) {
-        return of(kind(), put(new LinkedHashMap<>(arguments), namesAndValues));
+        return of(type, put(new LinkedHashMap<>(arguments), namesAndValues));
     }
 
     private static Map<String, ?> put(Map<String, @Nullable Object> map, @Nullable Object... namesAndValues) {
@@ -82,7 +87,7 @@ public final class FaultValue {
     public FaultValue withSelectors(UnaryOperator<Selector> mapper) {
         Map<String, Object> mapped = new LinkedHashMap<>(arguments);
         mapped.replaceAll((name, value) -> value instanceof Selector selector ? mapper.apply(selector) : value);
-        return of(kind(), mapped);
+        return of(type, mapped);
     }
 
     public FaultSpec spec() {
@@ -182,7 +187,7 @@ public final class FaultValue {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof FaultValue that && type == that.type && arguments.equals(that.arguments);
+        return other instanceof FaultValue that && kind() == that.kind() && arguments.equals(that.arguments);
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A parameter of a kind of fault. It converts, validates and formats its values. Immutable once it is in the table. */
+/** A parameter of a kind of fault. It converts, validates and formats its values. Immutable once the table has built it. */
 public final class Parameter {
     /** The type of a value, or of each element of a list. */
     public enum Type {
@@ -197,7 +197,7 @@ public final class Parameter {
                     case TEXT -> value.toString();
                     case CHOICE -> choose(choices, value);
                 };
-        if (!range.test().test(converted)) {
+        if (!range.contains(converted)) {
             throw invalid(format(converted), "must be " + range.text());
         }
         return converted;

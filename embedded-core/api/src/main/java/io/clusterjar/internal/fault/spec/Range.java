@@ -3,50 +3,89 @@ package io.clusterjar.internal.fault.spec;
 import io.clusterjar.internal.simulation.plan.SelectorText;
 import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
-import java.util.function.Predicate;
 
 /**
- * The valid values of a parameter, or of each element of a list.
+ * The valid values of a parameter, or of each element of a list. It uses no lambdas, because a new JVM takes about a
+ * millisecond to link each.
  *
  * @param text completes the sentence "The value must be"; empty if every value is valid
+ * @param min the least number, duration in nanoseconds, or length of a text
  */
-record Range(String text, Predicate<Object> test) {
-    static final Range ANY = new Range("", value -> true);
-    static final Range NOT_NEGATIVE = of("0s or more", Duration.class, time -> !time.isNegative());
-    static final Range POSITIVE = of("positive", Duration.class, time -> !time.isNegative() && !time.isZero());
-    static final Range AT_LEAST_1_MS = of("at least 1ms", Duration.class, time -> time.toMillis() >= 1);
-    static final Range FRACTION = of("between 0 and 1", Double.class, number -> number >= 0 && number <= 1);
-    static final Range NOT_BLANK = of("more than white space", String.class, text -> !text.isBlank());
-    static final Range FIRST_SIDE =
-            of("nodes or clients; rest is valid only as the second side", Selector.class, it -> it != Selector.rest());
-    static final Range NODES = of("nodes, not clients or rest", Selector.class, Range::isNodes);
-    static final Range REPLICAS = of(
-            "replicas",
-            Selector.class,
-            it -> isNodes(it)
-                    && it != Selector.masters()
-                    && it != Selector.minority()
-                    && !(it instanceof Selector.MasterOf));
+record Range(String text, Rule rule, double min, double max) {
+    private static final double NONE = Double.POSITIVE_INFINITY;
 
-    static <T> Range of(String text, Class<T> type, Predicate<T> test) {
-        return new Range(text, value -> test.test(type.cast(value)));
+    static final Range ANY = new Range("", Rule.ANY);
+    static final Range NOT_NEGATIVE = new Range("0s or more", Rule.BOUNDS, 0, NONE);
+    static final Range POSITIVE = new Range("positive", Rule.BOUNDS, 1, NONE);
+    static final Range AT_LEAST_1_MS = new Range("at least 1ms", Rule.BOUNDS, 1e6, NONE);
+    static final Range FRACTION = between(0, 1);
+    static final Range NOT_EMPTY = new Range("at least one character", Rule.BOUNDS, 1, NONE);
+    static final Range NOT_BLANK = new Range("more than white space", Rule.NOT_BLANK);
+    static final Range ERROR =
+            new Range("one line that starts with an upper-case code, such as \"ERR no such thing\"", Rule.ERROR);
+    static final Range FIRST_SIDE = new Range("nodes or clients; rest is valid only as the second side", Rule.NOT_REST);
+    static final Range NODES = new Range("nodes, not clients or rest", Rule.NODES);
+    static final Range REPLICAS = new Range("replicas", Rule.REPLICAS);
+
+    enum Rule {
+        ANY,
+        BOUNDS,
+        NOT_BLANK,
+        ERROR,
+        NOT_REST,
+        NODES,
+        REPLICAS
     }
 
-    static Range atLeast(long min) {
-        return of(min + " or more", Long.class, number -> number >= min);
+    private Range(String text, Rule rule) {
+        this(text, rule, -NONE, NONE);
     }
 
-    static Range between(long min, long max) {
-        return of("between " + min + " and " + max, Long.class, number -> number >= min && number <= max);
+    static Range atLeast(int min) {
+        return new Range(min + " or more", Rule.BOUNDS, min, NONE);
+    }
+
+    static Range between(int min, int max) {
+        return new Range("between " + min + " and " + max, Rule.BOUNDS, min, max);
     }
 
     static Range factor(int max) {
-        return of("greater than 0 and at most " + max, Double.class, number -> number > 0 && number <= max);
+        return new Range("greater than 0 and at most " + max, Rule.BOUNDS, Double.MIN_VALUE, max);
+    }
+
+    boolean contains(Object value) {
+        return switch (rule) {
+            case ANY -> true;
+            case BOUNDS -> size(value) >= min && size(value) <= max;
+            case NOT_BLANK -> !value.toString().isBlank();
+            case ERROR ->
+                RequestParameters.standardError(value.toString()).isPresent()
+                        || value.toString().matches("[A-Z]+( [^\r\n]*)?");
+            case NOT_REST -> value != Selector.rest();
+            case NODES -> isNodes((Selector) value);
+            case REPLICAS ->
+                isNodes((Selector) value)
+                        && value != Selector.masters()
+                        && value != Selector.minority()
+                        && !(value instanceof Selector.MasterOf);
+        };
+    }
+
+    private static double size(Object value) {
+        if (value instanceof Duration duration) {
+            return (double) duration.toNanos();
+        }
+        return value instanceof Number number
+                ? number.doubleValue()
+                : value.toString().length();
     }
 
     private static boolean isNodes(Selector selector) {
-        return SelectorText.parts(selector).stream()
-                .noneMatch(part ->
-                        part == Selector.rest() || part == Selector.Group.CLIENTS || part instanceof Selector.Client);
+        for (Selector part : SelectorText.parts(selector)) {
+            if (part == Selector.rest() || part == Selector.Group.CLIENTS || part instanceof Selector.Client) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -10,12 +10,6 @@ import java.util.stream.Stream;
 
 /** The parameters of a request fault: those that match requests, and the effects, of which a fault has one. */
 public final class RequestParameters {
-    private static final Range ERROR = Range.of(
-            "one line that starts with an upper-case code, such as \"ERR no such thing\"",
-            String.class,
-            text -> standardError(text).isPresent() || text.matches("[A-Z]+( [^\r\n]*)?"));
-    private static final Range NOT_EMPTY = Range.of("at least one character", String.class, text -> !text.isEmpty());
-
     private RequestParameters() {}
 
     /** Returns the standard error that has this code, ignoring case. */
@@ -39,8 +33,11 @@ public final class RequestParameters {
                                 .list(),
                         text("argument", Range.ANY, "A glob that one of the arguments matches, ignoring case.")
                                 .list(),
-                        text("client", NOT_EMPTY, "The client view through which the request is sent."),
-                        text("clientName", NOT_EMPTY, "The name that the connection has set with CLIENT SETNAME."),
+                        text("client", Range.NOT_EMPTY, "The client view through which the request is sent."),
+                        text(
+                                "clientName",
+                                Range.NOT_EMPTY,
+                                "The name that the connection has set with CLIENT SETNAME."),
                         count("first", "Only this many matching requests, from the first."),
                         count("nth", "Only the matching request with this number, from 1."))
                 .map(parameter -> parameter.in("match"))
@@ -51,7 +48,7 @@ public final class RequestParameters {
         return Stream.of(
                         text(
                                 "error",
-                                ERROR,
+                                Range.ERROR,
                                 "Replies with an error: a standard code such as LOADING, or a whole line."),
                         new Parameter("delay", Parameter.Type.DURATION, Range.AT_LEAST_1_MS, "Delays the request."),
                         Parameter.choice("drop", Moment.values(), "Closes the connection at this moment."),

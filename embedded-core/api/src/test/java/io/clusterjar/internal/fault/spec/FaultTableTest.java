@@ -14,7 +14,6 @@ import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -78,7 +77,8 @@ class FaultTableTest {
     private static String kinds() {
         return FaultTable.all().stream()
                 .filter(FaultType::isInjectable)
-                .map(type -> "| `" + syntax(type) + "` | " + type.summary() + ranges(type) + " | " + java(type) + " |\n")
+                .map(type ->
+                        "| `" + syntax(type) + "` | " + type.summary() + ranges(type) + " | " + java(type) + " |\n")
                 .collect(Collectors.joining("", "| Fault | Effect | Java |\n|---|---|---|\n", ""));
     }
 
@@ -98,7 +98,8 @@ class FaultTableTest {
 
     private static String ranges(FaultType type) {
         return type.ownParameters().stream()
-                .filter(parameter -> parameter.type() == Parameter.Type.NUMBER || parameter.name().equals("retries"))
+                .filter(parameter -> parameter.type() == Parameter.Type.NUMBER
+                        || parameter.name().equals("retries"))
                 .map(parameter -> " `" + parameter.name() + "` is " + parameter.range() + ".")
                 .collect(Collectors.joining());
     }
@@ -111,16 +112,12 @@ class FaultTableTest {
     }
 
     private static String requests() {
-        List<Parameter> all = FaultTable.named("request").parameters();
-        return "| Part | Parameters |\n|---|---|\n" + row("Filters", "match", all) + row("Effects", "effect", all);
-    }
-
-    private static String row(String title, String group, List<Parameter> all) {
-        return all.stream()
-                .filter(it -> it.group().equals(group) && !it.isPositional() && !it.name().equals("java"))
-                .map(it -> "`" + it.name() + "`"
-                        + (it.choiceNames().size() == 2 ? " (`" + String.join("`, `", it.choiceNames()) + "`)" : "")
-                        + ": " + it.description().replace("|", "\\|"))
-                .collect(Collectors.joining("<br>", "| " + title + " | ", " |\n"));
+        return FaultTable.named("request").parameters().stream()
+                .filter(it -> !it.isPositional() && !it.name().equals("java"))
+                .map(it -> "| `" + it.name() + "="
+                        + (it.choiceNames().size() == 2 ? String.join("` or `", it.choiceNames()) : "")
+                        + "` | " + (it.group().equals("match") ? "Filter" : "Effect") + " | "
+                        + it.description().replace("|", "\\|") + " |\n")
+                .collect(Collectors.joining("", "| Parameter | Role | Meaning |\n|---|---|---|\n", ""));
     }
 }
