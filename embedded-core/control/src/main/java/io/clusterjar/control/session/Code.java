@@ -1,6 +1,7 @@
 package io.clusterjar.control.session;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.Endpoint;
 import io.clusterjar.RedisErrorException;
 import java.util.List;
 import java.util.Optional;
@@ -100,12 +101,12 @@ public record Code(String template, List<?> arguments) {
         return parts(arguments).filter(part -> !(part instanceof Code));
     }
 
-    /** Returns the number of calls and arguments, which determine the size of the bytecode. */
+    /** Estimates the calls and arguments, which determine the size of the bytecode. An endpoint is one of each. */
     public long callsAndArguments() {
         return parts(this)
                 .mapToLong(part -> part instanceof Code code
                         ? code.template.chars().filter(c -> c == '(').count()
-                        : 1)
+                        : part instanceof Endpoint && !(part instanceof ClusterNode) ? 2 : 1) // a node has two parts
                 .sum();
     }
 
