@@ -239,13 +239,6 @@ final class BlobMap {
         return count;
     }
 
-    long fileBytes() {
-        try {
-            return Files.size(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the size of " + file + ": " + e.getMessage(), e);
-        }
-    }
 
     /** Writes the summary record, closes the map and syncs the file. */
     void close(long highestId) {

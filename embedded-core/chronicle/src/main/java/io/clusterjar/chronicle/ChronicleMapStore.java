@@ -235,14 +235,6 @@ final class ChronicleMapStore implements BlobStore {
         return maps().stream().mapToLong(BlobMap::count).sum();
     }
 
-    @Override
-    public long diskBytes() {
-        long bytes = 0;
-        for (BlobMap map : maps()) {
-            bytes += map.fileBytes();
-        }
-        return bytes;
-    }
 
     @Override
     public void close() {

@@ -136,12 +136,6 @@ public final class LuaVm {
         return new Closure(new LinkedPrototype(compiled, name, lineHook != null), globals);
     }
 
-    /** Sets the environment of a Lua function, like {@code setfenv}. */
-    public void globals(LuaFunction function, LuaTable table) {
-        if (function instanceof Closure closure) {
-            closure.globals = table;
-        }
-    }
 
     /**
      * Runs a function to completion.

@@ -22,13 +22,6 @@ final class Upvalue {
         this.next = next;
     }
 
-    /** Creates a closed upvalue. */
-    Upvalue(@Nullable Object value) {
-        refs = new Object[1];
-        numbers = new double[1];
-        CallFrame.put(refs, numbers, 0, value);
-    }
-
     void close() {
         refs = new Object[] {refs[at]};
         numbers = new double[] {numbers[at]};

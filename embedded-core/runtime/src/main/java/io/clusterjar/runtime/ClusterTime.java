@@ -186,10 +186,6 @@ public final class ClusterTime {
         return speed;
     }
 
-    /** Returns the speed relative to real time, or 0 if frozen. */
-    public double speed() {
-        return frozen ? 0 : speed;
-    }
 
     /**
      * Sets the speed relative to real time. A frozen clock stays frozen.

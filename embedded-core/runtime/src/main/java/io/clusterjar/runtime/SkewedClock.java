@@ -74,10 +74,6 @@ public final class SkewedClock implements Clock {
         return heartbeat;
     }
 
-    @Override
-    public long skippedMs() {
-        return skippedMs;
-    }
 
     /** Excludes a skip of base time from heartbeat time, and returns its length on this clock in milliseconds. */
     long beforeSkip(long durationNs) {
@@ -126,9 +122,6 @@ public final class SkewedClock implements Clock {
         });
     }
 
-    public Duration skew() {
-        return Duration.ofNanos(skewNs);
-    }
 
     /** Returns the total drift of wall time. Called on the node's loop or at a safepoint. */
     public long wallDriftNs() {

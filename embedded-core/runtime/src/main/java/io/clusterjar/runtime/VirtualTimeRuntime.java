@@ -35,7 +35,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     public static final String BACKGROUND_SOURCE = "a network task or test timer";
 
     private final List<EventLoop> loops = List.of(new EventLoop(0, time(), null, this::taskFailed));
-    private Thread owner = Thread.currentThread();
+    private final Thread owner = Thread.currentThread();
     private Runnable afterIteration = () -> {};
     private final SimThreads threads = new SimThreads(new ThreadRuntime());
     private final Map<String, VirtualClient> clients = new LinkedHashMap<>();
@@ -93,11 +93,6 @@ public final class VirtualTimeRuntime extends NodeRuntime {
         return loops.get(0).traceHash();
     }
 
-    /** Transfers ownership to another thread. The caller must not use the runtime afterwards. */
-    public void transferOwnership(Thread newOwner) {
-        requireOpen();
-        owner = newOwner;
-    }
 
     /** Fails the run after an error that belongs to no node. */
     private void taskFailed(EventLoop loop, Throwable failure) {
@@ -314,11 +309,6 @@ public final class VirtualTimeRuntime extends NodeRuntime {
         @Override
         public Timers timers() {
             return host.timers();
-        }
-
-        @Override
-        public void submit(Runnable task) {
-            host.loop().submit(host.loop(), () -> host.deliver(task));
         }
     }
 }

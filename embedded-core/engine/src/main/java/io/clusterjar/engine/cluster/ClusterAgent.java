@@ -403,12 +403,6 @@ public final class ClusterAgent {
         return stateMachine;
     }
 
-    /** Starts a handshake with another node, like {@code CLUSTER MEET}. */
-    public void meet(Address other, int busPort) {
-        stateMachine
-                .membership()
-                .meet(other.host(), other.port(), busPort, env.clock().nowMs());
-    }
 
     /** Returns true while a {@code MIGRATE} is in progress. */
     public boolean isMigratingKeys() {

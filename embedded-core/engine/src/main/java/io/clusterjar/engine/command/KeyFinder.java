@@ -132,10 +132,6 @@ public final class KeyFinder {
         return flags[i];
     }
 
-    /** Returns true if the arguments of the last search did not match the specification. */
-    public boolean isInvalid() {
-        return invalid;
-    }
 
     private void range(Args args, int first, int last, int step, int limit, int keyFlags) {
         int end;

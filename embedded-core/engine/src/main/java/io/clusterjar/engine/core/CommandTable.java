@@ -125,21 +125,16 @@ public final class CommandTable {
         return command.child(args.buffer(), args.offset(1), args.length(1));
     }
 
+
     /**
      * Applies {@code rename-command} directives. No command may be registered afterwards.
      *
-     * @throws InvalidRenameException if a command does not exist or the new name is taken
+     * @throws InvalidRenameException if a command does not exist or the new name is taken; it names the file and line
+     *     of an imported directive
      */
-    public void rename(List<CommandRename> renamings) {
-        rename(renamings, List.of());
-    }
-
-    /** Like {@link #rename(List)}, but an error names the file and line of an imported directive. */
     public void rename(ServerConfig config) {
-        rename(config.commandRenames(), config.imported().origins().renames());
-    }
-
-    private void rename(List<CommandRename> renamings, List<String> locations) {
+List<CommandRename> renamings = config.commandRenames();
+List<String> locations = config.imported().origins().renames();
         if (renamings.isEmpty()) {
             return;
         }

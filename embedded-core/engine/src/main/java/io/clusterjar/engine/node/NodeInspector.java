@@ -57,19 +57,12 @@ public final class NodeInspector {
         return new DryRun(access, commands);
     }
 
-    /** Returns the value of {@code DEBUG DIGEST}. */
-    public String digest() {
-        return new DatasetDigest().of(dataset.databases());
-    }
 
     /** Returns a hash of the data that {@link #digest} covers, for comparing nodes. It is faster to compute. */
     public String fingerprint() {
         return DatasetDigest.fingerprint(dataset.databases());
     }
 
-    public String replicationId() {
-        return replication.replicationId();
-    }
 
     /**
      * Returns the number of stream bytes from completed iterations not yet passed to the replicas. Anything but 0 is a

@@ -130,10 +130,6 @@ public final class PubSub implements Publisher, UsedMemory.ClientState {
 
     // ---- subscriptions
 
-    public boolean isSubscribed(Connection client, String channel) {
-        Set<Connection> clients = channels.get(channel);
-        return clients != null && clients.contains(client);
-    }
 
     /** Returns true if a message on {@code channel} would reach a local client that matches {@code filter}. */
     public boolean hasReceiver(String channel, Predicate<Connection> filter) {

@@ -180,9 +180,6 @@ public final class Keyspace {
         snapshot = null;
     }
 
-    public void swap(int first, int second) {
-        databases[first].swapContent(databases[second]);
-    }
 
     /** Returns an empty keyspace with the same settings, for use with {@link #replaceWith}. */
     public Keyspace emptyCopy() {

@@ -193,10 +193,6 @@ public final class Listpack implements ListNode.Pack {
         return Arrays.copyOfRange(bytes, offset, offset + stringLength(position));
     }
 
-    /** Returns the length of {@link #get} without allocating. */
-    public int length(int position) {
-        return isInteger(position) ? decimalLength(integer(position)) : stringLength(position);
-    }
 
     /** Returns true if the entry's string form equals the given bytes. */
     public boolean matches(int position, byte[] other, int offset, int length) {
@@ -255,9 +251,6 @@ public final class Listpack implements ListNode.Pack {
         setCount(count + 1);
     }
 
-    public void prepend(byte[] value) {
-        prepend(value, 0, value.length);
-    }
 
     /** Inserts an entry before {@code position}, or at the end for {@link #NONE}, and returns its position. */
     public int insertBefore(int position, byte[] source, int offset, int length) {
@@ -321,13 +314,6 @@ public final class Listpack implements ListNode.Pack {
         }
     }
 
-    public void clear() {
-        checkWritable();
-        start = 0;
-        bytes[HEADER] = (byte) END;
-        total = HEADER + 1;
-        setCount(0);
-    }
 
     /** Releases unused capacity. */
     public void trim() {
@@ -432,14 +418,4 @@ public final class Listpack implements ListNode.Pack {
         Bytes.putShortLe(bytes, start + 4, Math.min(count, COUNT_UNKNOWN));
     }
 
-    private static int decimalLength(long value) {
-        if (value == Long.MIN_VALUE) {
-            return 20;
-        }
-        int length = value < 0 ? 2 : 1;
-        for (long rest = Math.abs(value); rest >= 10; rest /= 10) {
-            length++;
-        }
-        return length;
-    }
 }

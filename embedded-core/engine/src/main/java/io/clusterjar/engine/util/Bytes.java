@@ -81,18 +81,6 @@ public final class Bytes {
         return Arrays.compareUnsigned(a, aOffset, aOffset + aLength, b, bOffset, bOffset + bLength);
     }
 
-    /** Returns true if the range equals the lower-case string, ignoring ASCII case. */
-    public static boolean equalsIgnoreCase(byte[] bytes, int offset, int length, String lowerCase) {
-        if (length != lowerCase.length()) {
-            return false;
-        }
-        for (int i = 0; i < length; i++) {
-            if (lower(bytes[offset + i]) != lowerCase.charAt(i)) {
-                return false;
-            }
-        }
-        return true;
-    }
 
     /** Returns the unsigned value of a byte, with ASCII letters converted to lower case. */
     public static int lower(byte value) {
@@ -110,26 +98,6 @@ public final class Bytes {
         return new String(out);
     }
 
-    /**
-     * Decodes hexadecimal of either case.
-     *
-     * @throws InvalidNumberException if a digit is invalid or the length is odd
-     */
-    public static byte[] fromHex(String hex) {
-        if ((hex.length() & 1) != 0) {
-            throw InvalidNumberException.INSTANCE;
-        }
-        byte[] out = new byte[hex.length() / 2];
-        for (int i = 0; i < out.length; i++) {
-            int high = Character.digit(hex.charAt(2 * i), 16);
-            int low = Character.digit(hex.charAt(2 * i + 1), 16);
-            if (high < 0 || low < 0) {
-                throw InvalidNumberException.INSTANCE;
-            }
-            out[i] = (byte) (high << 4 | low);
-        }
-        return out;
-    }
 
     /** Reads an unsigned little-endian 16-bit integer. */
     public static int shortLe(byte[] bytes, int offset) {

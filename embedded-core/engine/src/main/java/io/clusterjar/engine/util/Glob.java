@@ -51,15 +51,6 @@ public final class Glob {
                 .match(patternOffset, textOffset);
     }
 
-    /** Returns true if the pattern contains no special character. */
-    public static boolean isLiteral(byte[] pattern) {
-        for (byte b : pattern) {
-            if (b == '*' || b == '?' || b == '[' || b == '\\') {
-                return false;
-            }
-        }
-        return true;
-    }
 
     /** Matches without recursion. On a mismatch, retries the part after the latest star one byte later in the text. */
     private boolean match(int patternAt, int textAt) {

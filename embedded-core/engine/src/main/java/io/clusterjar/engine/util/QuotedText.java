@@ -4,10 +4,6 @@ package io.clusterjar.engine.util;
 public final class QuotedText {
     private QuotedText() {}
 
-    /** Quotes the UTF-8 bytes of {@code text}. */
-    public static String of(String text) {
-        return of(Bytes.utf8(text));
-    }
 
     public static String of(byte[] bytes) {
         StringBuilder quoted = new StringBuilder();

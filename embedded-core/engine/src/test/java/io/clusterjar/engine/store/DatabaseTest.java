@@ -209,7 +209,7 @@ class DatabaseTest {
         KeyEntry entry = keyspace.db(0).put(bytes("k"), StringValue.of(1), false);
         keyspace.db(0).setExpire(entry, 99);
         Database second = keyspace.db(1);
-        keyspace.swap(0, 1);
+        keyspace.all().get(0).swapContent(keyspace.all().get(1));
         assertThat(second.index()).isEqualTo(1);
         assertThat(second.find(bytes("k"))).isNotNull();
         assertThat(second.expiresCount()).isEqualTo(1);

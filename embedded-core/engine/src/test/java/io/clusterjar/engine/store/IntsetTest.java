@@ -1,5 +1,6 @@
 package io.clusterjar.engine.store;
 
+import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -59,7 +60,7 @@ class IntsetTest {
             "0200000002000000050001ff",
             "08000000ffffffff"
         }) {
-            assertThatThrownBy(() -> Intset.wrap(Bytes.fromHex(hex))).isInstanceOf(CorruptEncodingException.class);
+            assertThatThrownBy(() -> Intset.wrap(HexFormat.of().parseHex(hex))).isInstanceOf(CorruptEncodingException.class);
         }
     }
 }

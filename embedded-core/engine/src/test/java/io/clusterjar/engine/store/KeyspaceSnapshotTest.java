@@ -116,7 +116,7 @@ class KeyspaceSnapshotTest {
                 keyspace.db(0).compact(10);
                 switch (random.nextInt(150)) {
                     case 0 -> keyspace.db(1).clear();
-                    case 1 -> keyspace.swap(0, 2);
+                    case 1 -> keyspace.all().get(0).swapContent(keyspace.all().get(2));
                     default -> {}
                 }
                 done = snapshot.advance(() -> false);

@@ -115,7 +115,7 @@ class ListpackTest {
                 list.replace(at, bytes, 1, length);
                 model.set(index, entry);
                 assertThat(list.matches(at, bytes, 1, length)).isTrue();
-                assertThat(list.length(at)).isEqualTo(length);
+                assertThat(list.get(at)).hasSize(length);
             }
             case 5 -> {
                 int next = list.delete(at);

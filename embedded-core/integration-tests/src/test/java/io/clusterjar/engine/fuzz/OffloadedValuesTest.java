@@ -1,5 +1,6 @@
 package io.clusterjar.engine.fuzz;
 
+import io.clusterjar.engine.profile.RdbDialect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.command.bitmap.BitmapCommands;
@@ -45,7 +46,7 @@ class OffloadedValuesTest {
     private long maxOffloaded;
 
     OffloadedValuesTest() {
-        keys.useOffHeap(new BlobValueStore(new MemoryBlobStore(), () -> EncodingLimits.DEFAULT), 0);
+        keys.useOffHeap(new BlobValueStore(new MemoryBlobStore(), () -> EncodingLimits.DEFAULT, RdbDialect.REDIS_7_2), 0);
     }
 
     private void execute(byte[][] args) {

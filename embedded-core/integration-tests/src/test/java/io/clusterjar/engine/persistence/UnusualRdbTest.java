@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence;
 
+import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,7 +71,7 @@ class UnusualRdbTest {
         String magic = ServerProfile.valueOf(version.name()).rdbDialect().magic();
         Path file = directory.resolve(name);
         Files.createDirectories(file.getParent());
-        return Files.write(file, Bytes.latin1(magic + Bytes.text(Bytes.fromHex(records.replace(" ", "")))));
+        return Files.write(file, Bytes.latin1(magic + Bytes.text(HexFormat.of().parseHex(records.replace(" ", "")))));
     }
 
     @ParameterizedTest

@@ -179,9 +179,6 @@ public abstract class LuaCall {
         throw typeError(index, "number");
     }
 
-    public final double number(int index, double defaultValue) {
-        return has(index) ? number(index) : defaultValue;
-    }
 
     /** Returns a number argument, cast to {@code long} as in C. */
     public final long integer(int index) {

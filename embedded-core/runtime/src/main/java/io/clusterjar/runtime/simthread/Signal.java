@@ -23,10 +23,6 @@ public final class Signal {
         }
     }
 
-    /** Waits for the signal and resets it. */
-    public void await() {
-        await(SimThread.NEVER);
-    }
 
     /** Waits for the signal and resets it. Returns false on timeout. */
     public boolean await(Duration max) {

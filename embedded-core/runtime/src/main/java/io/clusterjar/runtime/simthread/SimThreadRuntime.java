@@ -39,7 +39,5 @@ public interface SimThreadRuntime {
 
         Timers timers();
 
-        /** Runs {@code task} at the current instant, after the work that is already due. */
-        void submit(Runnable task);
     }
 }

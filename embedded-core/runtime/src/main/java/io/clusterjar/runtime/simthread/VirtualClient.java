@@ -52,10 +52,6 @@ public final class VirtualClient {
         return process().net().connect(Listener.ofClients(to), handler);
     }
 
-    /** Runs {@code task} at the current instant, after the work that is already due. */
-    public void submit(Runnable task) {
-        process().submit(task);
-    }
 
     /** Returns an unconnected {@link VirtualSocket} for blocking code. */
     public Socket socket() {

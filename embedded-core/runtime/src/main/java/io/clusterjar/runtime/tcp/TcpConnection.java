@@ -163,17 +163,11 @@ public final class TcpConnection implements Poller.ChannelHandler {
         return held == null ? -1 : held.sinceEndNs();
     }
 
-    public InetSocketAddress remote() throws IOException {
-        return (InetSocketAddress) channel.getRemoteAddress();
-    }
 
     public InetSocketAddress local() throws IOException {
         return (InetSocketAddress) channel.getLocalAddress();
     }
 
-    public boolean isOpen() {
-        return channel.isOpen();
-    }
 
     /** Queues a copy of the bytes until {@link #flush}. */
     public void write(byte[] bytes, int offset, int length) {

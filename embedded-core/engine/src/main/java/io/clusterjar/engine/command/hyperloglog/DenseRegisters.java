@@ -17,9 +17,6 @@ final class DenseRegisters {
 
     private DenseRegisters() {}
 
-    static int get(byte[] bytes, int index) {
-        return pair(bytes, index) >>> (index * 6 & 7) & MASK;
-    }
 
     /** Raises a register to {@code value}. Returns true if it was lower. */
     static boolean raise(byte[] bytes, int index, int value) {

@@ -46,9 +46,6 @@ public final class BlobValueStore implements OffHeapStore {
 
     private long size;
 
-    public BlobValueStore(BlobStore blobs, Supplier<EncodingLimits> limits) {
-        this(blobs, limits, RdbDialect.REDIS_7_2);
-    }
 
     /** Creates a store that writes {@code dialect}, and reads the types of that dialect. */
     public BlobValueStore(BlobStore blobs, Supplier<EncodingLimits> limits, RdbDialect dialect) {
@@ -153,9 +150,6 @@ public final class BlobValueStore implements OffHeapStore {
         return blobs.count();
     }
 
-    public long diskBytes() {
-        return blobs.diskBytes();
-    }
 
     /** Also compares with a re-encoded copy, because loading a table changes its iteration order. */
     @Override

@@ -210,10 +210,6 @@ public final class SnapshotWriter {
         }
     }
 
-    /** Returns the number of keys in the current snapshot, or 0 if the writer is idle. */
-    public long keys() {
-        return snapshot == null ? 0 : snapshot.keys();
-    }
 
     public long keysWritten() {
         return snapshot == null ? 0 : snapshot.keysWritten();

@@ -30,8 +30,4 @@ public interface Clock {
         return this;
     }
 
-    /** Returns the idle time that clock advances have skipped. */
-    default long skippedMs() {
-        return 0;
-    }
 }

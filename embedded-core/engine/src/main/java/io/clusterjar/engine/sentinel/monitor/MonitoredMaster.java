@@ -107,9 +107,6 @@ public final class MonitoredMaster extends MonitoredServer {
         return configEpoch;
     }
 
-    public int quorum() {
-        return quorum;
-    }
 
     /** Returns the address for clients. During a failover, this is the new master as soon as it has been promoted. */
     public InstanceAddress currentAddress() {

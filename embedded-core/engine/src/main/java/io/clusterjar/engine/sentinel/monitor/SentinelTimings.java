@@ -38,9 +38,6 @@ public final class SentinelTimings {
             this.defaultMs = defaultMs;
         }
 
-        public String label() {
-            return label;
-        }
 
         /** Returns the setting with this label, ignoring case, or null. */
         public static @Nullable Timing of(String label) {

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.offheap;
 
+import io.clusterjar.engine.profile.RdbDialect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class BlobValueStoreTest {
     private final MemoryBlobStore blobs = new MemoryBlobStore();
-    private final BlobValueStore offHeap = new BlobValueStore(blobs, () -> EncodingLimits.DEFAULT);
+    private final BlobValueStore offHeap = new BlobValueStore(blobs, () -> EncodingLimits.DEFAULT, RdbDialect.REDIS_7_2);
     private final SplittableRandom random = new SplittableRandom(5);
 
     private Keyspace offHeapKeyspace(long heapBytes) {

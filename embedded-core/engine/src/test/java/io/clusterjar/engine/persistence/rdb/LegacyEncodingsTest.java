@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +29,7 @@ class LegacyEncodingsTest {
         byte[] bytes = new byte[11 + entries.length() / 2];
         Bytes.putIntLe(bytes, 0, bytes.length);
         Bytes.putShortLe(bytes, 8, count);
-        System.arraycopy(Bytes.fromHex(entries), 0, bytes, 10, entries.length() / 2);
+        System.arraycopy(HexFormat.of().parseHex(entries), 0, bytes, 10, entries.length() / 2);
         bytes[bytes.length - 1] = (byte) 0xff;
         return Bytes.hex(bytes);
     }
@@ -39,7 +40,7 @@ class LegacyEncodingsTest {
     }
 
     private static Value decode(String hex) {
-        byte[] payload = Bytes.fromHex(hex + "00".repeat(10));
+        byte[] payload = HexFormat.of().parseHex(hex + "00".repeat(10));
         Value value = DumpPayload.decode(payload, EncodingLimits.DEFAULT);
         assertThat(value).isNotNull();
         return value;
@@ -65,7 +66,7 @@ class LegacyEncodingsTest {
     @Test
     void shouldReadLongStringsAndLongPreviousLengthsOfZiplists() {
         String large = "80" + "00000102" + "79".repeat(258); // 32-bit length, big-endian
-        Listpack list = Ziplist.read(Bytes.fromHex(ziplist(2, "00" + large + "fe08010000" + "0162")));
+        Listpack list = Ziplist.read(HexFormat.of().parseHex(ziplist(2, "00" + large + "fe08010000" + "0162")));
         assertThat(Bytes.text(list.get(list.first()))).isEqualTo("y".repeat(258));
         assertThat(Bytes.text(list.get(list.last()))).isEqualTo("b");
     }
@@ -109,8 +110,8 @@ class LegacyEncodingsTest {
     @Test
     void shouldRejectOrReadCorruptBytes() {
         SplittableRandom random = new SplittableRandom(5);
-        byte[] ziplist = Bytes.fromHex(ziplist(8, ENTRIES));
-        byte[] zipmap = Bytes.fromHex("02" + "0161" + "0300" + "626364" + "0162" + "010278" + "0000" + "ff");
+        byte[] ziplist = HexFormat.of().parseHex(ziplist(8, ENTRIES));
+        byte[] zipmap = HexFormat.of().parseHex("02" + "0161" + "0300" + "626364" + "0162" + "010278" + "0000" + "ff");
         int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
             byte[] damaged = (i % 2 == 0 ? ziplist : zipmap).clone();

@@ -81,10 +81,6 @@ public final class MemoryBlobStore implements BlobStore {
         return chunks.size();
     }
 
-    @Override
-    public long diskBytes() {
-        return bytes;
-    }
 
     @Override
     public void close() {

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -142,7 +143,7 @@ class RdbReaderTest {
         HEAD + "00016bc3058000bfffff0000000000,12" // implausible uncompressed length
     })
     void shouldReportOffsetOfCorruptByte(String hex, long offset) {
-        assertThatThrownBy(() -> load(Bytes.fromHex(hex)))
+        assertThatThrownBy(() -> load(HexFormat.of().parseHex(hex)))
                 .isInstanceOf(CorruptRdbException.class)
                 .hasMessageEndingWith("at byte " + offset);
     }
@@ -150,9 +151,9 @@ class RdbReaderTest {
     @Test
     void shouldReadRedis8FilesAndReportUnsupportedTypes() {
         String file = "524544495330303132" + "fe00" + "f4050201" + "00016bc007"; // slot info and a key
-        RdbLoader loader = load(Bytes.fromHex(file + "ff0000000000000000"));
+        RdbLoader loader = load(HexFormat.of().parseHex(file + "ff0000000000000000"));
         assertThat(loader.loaded()).isEqualTo(1);
-        assertThatThrownBy(() -> load(Bytes.fromHex(file + "190168")))
+        assertThatThrownBy(() -> load(HexFormat.of().parseHex(file + "190168")))
                 .isInstanceOf(CorruptRdbException.class)
                 .hasMessageContainingAll("type 25", "select ServerVersion.REDIS_7_4", "at byte 23");
     }
@@ -166,7 +167,7 @@ class RdbReaderTest {
                 + "fc0200000000000000" + "f807" + "00016cc008"
                 + "ff0000000000000000";
         RdbReader.readAll(
-                Bytes.fromHex(rdb),
+                HexFormat.of().parseHex(rdb),
                 (db, key, value, at, idle, frequency) ->
                         seen.add(db + Bytes.text(key) + " " + at + " " + idle + " " + frequency),
                 EncodingLimits.DEFAULT);
@@ -178,7 +179,7 @@ class RdbReaderTest {
         Keyspace keyspace = new Keyspace(1, 1, false);
         String keys = "00016ac007" + "f905" + "00016bc007" + "f807" + "00016cc008"; // no metadata, LFU, LRU
         RdbLoader loader = loader(keyspace, NOW_MS, false);
-        RdbReader.readAll(Bytes.fromHex(HEAD + keys + "ff0000000000000000"), loader, EncodingLimits.DEFAULT);
+        RdbReader.readAll(HexFormat.of().parseHex(HEAD + keys + "ff0000000000000000"), loader, EncodingLimits.DEFAULT);
         int nowSeconds = (int) (NOW_MS / 1000);
         assertThat(Stream.of("j", "k", "l")
                         .map(key -> keyspace.db(0).find(Bytes.latin1(key)).access()))
@@ -205,7 +206,7 @@ class RdbReaderTest {
                 .isInstanceOf(CorruptRdbException.class)
                 .hasMessageContaining("database 1 is out of range for databases=1");
         String twice = HEAD + "00016bc007" + "00016bc007" + "ff0000000000000000";
-        assertThatThrownBy(() -> load(Bytes.fromHex(twice)))
+        assertThatThrownBy(() -> load(HexFormat.of().parseHex(twice)))
                 .isInstanceOf(CorruptRdbException.class)
                 .hasMessageContaining("duplicate key 'k' at byte 14");
     }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,7 +124,7 @@ class StreamAndArrayFormatsLikeRedisTest {
                 "807fffffff0000030178"
             })
     void shouldRejectCorruptArrays(String body) {
-        byte[] payload = Bytes.fromHex("1c" + body + "0e00" + "00".repeat(8));
+        byte[] payload = HexFormat.of().parseHex("1c" + body + "0e00" + "00".repeat(8));
         assertThatThrownBy(() -> decode(payload)).isInstanceOf(CorruptRdbException.class);
     }
 }
