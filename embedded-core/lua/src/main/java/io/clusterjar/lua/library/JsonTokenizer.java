@@ -1,5 +1,6 @@
 package io.clusterjar.lua.library;
 
+import io.clusterjar.lua.value.NumberReader;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaPointer;
 import io.clusterjar.lua.value.LuaString;
@@ -41,7 +42,7 @@ final class JsonTokenizer {
     private final LuaCall call;
     private final byte[] text;
     private final boolean allowsInvalidNumbers;
-    private final JsonNumberParser number = new JsonNumberParser();
+    private final NumberReader number = new NumberReader();
     private int position;
     private int count;
 
@@ -107,7 +108,7 @@ final class JsonTokenizer {
             case ':' -> single(Kind.COLON);
             case '"' -> string();
             case '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' ->
-                allowsInvalidNumbers || !JsonNumberParser.isInvalid(text, position)
+                allowsInvalidNumbers || !NumberReader.isInvalidJson(text, position)
                         ? number()
                         : error("invalid number");
             default -> literal();
@@ -146,7 +147,7 @@ final class JsonTokenizer {
             return Kind.NULL;
         }
         boolean mayBeNumber = "+iInN".indexOf(charAt(position)) >= 0;
-        return mayBeNumber && allowsInvalidNumbers && JsonNumberParser.isInvalid(text, position)
+        return mayBeNumber && allowsInvalidNumbers && NumberReader.isInvalidJson(text, position)
                 ? number()
                 : error("invalid token");
     }
@@ -243,7 +244,7 @@ final class JsonTokenizer {
     private int hexadecimal(int from) {
         int unit = 0;
         for (int i = 0; i < 4; i++) {
-            int digit = JsonNumberParser.hexadecimal(charAt(from + i));
+            int digit = NumberReader.hexadecimal(charAt(from + i));
             if (digit < 0) {
                 return -1;
             }

@@ -81,11 +81,11 @@ final class StructFormat {
     }
 
     private int number(int defaultValue) {
-        if (!isDigit(peek())) {
+        if (!CharacterClasses.isDigit(peek())) {
             return defaultValue;
         }
         long number = 0;
-        while (isDigit(peek())) {
+        while (CharacterClasses.isDigit(peek())) {
             number = number * 10 + text[at] - '0';
             if (number > Integer.MAX_VALUE) {
                 throw call.error("integral size overflow");
@@ -95,9 +95,6 @@ final class StructFormat {
         return (int) number;
     }
 
-    private static boolean isDigit(int character) {
-        return character >= '0' && character <= '9';
-    }
 
     /** Returns the padding before a value at {@code position}. As in Redis, the formula assumes a power-of-two size. */
     int padding(long position) {
@@ -111,7 +108,7 @@ final class StructFormat {
     /** Returns true for a letter or digit, which is never a control option. */
     boolean isAlphanumeric() {
         int lower = option | 0x20;
-        return isDigit(option) || lower >= 'a' && lower <= 'z';
+        return CharacterClasses.isDigit(option) || lower >= 'a' && lower <= 'z';
     }
 
     /** Applies a control option. */

@@ -65,7 +65,7 @@ public final class LuaNumbers {
      * hexadecimal and {@code inf}. A NUL ends the string.
      */
     public static @Nullable Double parse(LuaString text) {
-        return NumberReader.read(text.bytes());
+        return NumberReader.parse(text.bytes());
     }
 
     /** Computes C's {@code pow}: 1 to any power is 1, and so is -1 to an infinite power. */
