@@ -6,7 +6,7 @@ import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** A task with a deadline in a {@link TimerHeap}. */
-final class ScheduledTask implements NetworkLoop.Deadline, Timers.Timer {
+final class ScheduledTask implements Timers.Timer {
     static final int NOT_QUEUED = -1;
 
     final TimerHeap heap;

@@ -94,10 +94,8 @@ final class ExternalNode extends RemoteNode {
     /** Called when the deployment closes or the server has become unreachable. */
     @Override
     public void onTerminated() {
-        if (pollTimer != null) {
-            pollTimer.cancel();
+        Timers.cancel(pollTimer);
             pollTimer = null;
-        }
         if (changed && !controller.isUnreachable()) {
             restoreSettings();
         }

@@ -281,10 +281,8 @@ final class ProcessNode extends RemoteNode {
     }
 
     private void stopPolling() {
-        if (pollTimer != null) {
-            pollTimer.cancel();
+        Timers.cancel(pollTimer);
             pollTimer = null;
-        }
     }
 
     // ---- queries

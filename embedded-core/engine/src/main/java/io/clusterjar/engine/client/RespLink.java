@@ -175,10 +175,8 @@ public final class RespLink implements StreamHandler {
     }
 
     private void cancelTimer() {
-        if (connectTimer != null) {
-            connectTimer.cancel();
+        Timers.cancel(connectTimer);
             connectTimer = null;
-        }
     }
 
     @Override

@@ -319,9 +319,7 @@ public final class ClusterAgent {
      */
     public void leave() {
         state().resetIds(id(), NodeIds.random(env.random())); // the shard ID may be that of the former master
-        if (cron != null) {
-            cron.cancel();
-        }
+        Timers.cancel(cron);
         links.resetAll();
         debugging.clear();
         migrations.reset();
@@ -333,9 +331,7 @@ public final class ClusterAgent {
     /** Closes the bus and all links; the runtime closes the node's other streams. */
     public void close() {
         closed = true;
-        if (cron != null) {
-            cron.cancel();
-        }
+        Timers.cancel(cron);
         listeners.forEach(Net.Binding::close);
         links.resetAll();
         migrations.close();

@@ -259,10 +259,8 @@ public final class KeyMigrator {
     }
 
     private void cancelTimeout() {
-        if (deadline != null) {
-            deadline.cancel();
+        Timers.cancel(deadline);
             deadline = null;
-        }
     }
 
     private void drop(MigrationSocket socket) {

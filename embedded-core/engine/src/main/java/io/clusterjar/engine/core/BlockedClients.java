@@ -548,9 +548,7 @@ public final class BlockedClients implements KeyListener {
     }
 
     void close() {
-        if (timer != null) {
-            timer.cancel();
+        Timers.cancel(timer);
             timer = null;
-        }
     }
 }

@@ -77,10 +77,8 @@ final class Cron implements Skippable, Runnable {
     }
 
     void stop() {
-        if (timer != null) {
-            timer.cancel();
+        Timers.cancel(timer);
             timer = null;
-        }
     }
 
     private void scheduleNext() {

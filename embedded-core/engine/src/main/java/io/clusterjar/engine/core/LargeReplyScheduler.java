@@ -209,9 +209,7 @@ final class LargeReplyScheduler {
     }
 
     void close() {
-        if (timer != null) {
-            timer.cancel();
+        Timers.cancel(timer);
             timer = null;
-        }
     }
 }

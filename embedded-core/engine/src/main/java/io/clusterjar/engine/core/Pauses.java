@@ -93,10 +93,8 @@ public final class Pauses {
 
     /** Cancels the expiry timer. */
     void stop() {
-        if (timer != null) {
-            timer.cancel();
+        Timers.cancel(timer);
             timer = null;
-        }
     }
 
     /** Returns true if no pause is scheduled, without reading the clock. */

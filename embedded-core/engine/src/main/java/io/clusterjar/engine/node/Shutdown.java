@@ -296,9 +296,7 @@ final class Shutdown implements CommandGroup {
 
     /** Cancels the timer without replying to the waiting clients. */
     void stop() {
-        if (check != null) {
-            check.cancel();
+        Timers.cancel(check);
             check = null;
-        }
     }
 }

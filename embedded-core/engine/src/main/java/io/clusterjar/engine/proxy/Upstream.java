@@ -171,10 +171,8 @@ public final class Upstream implements StreamHandler {
     }
 
     private void stopTimer() {
-        if (timeoutTimer != null) {
-            timeoutTimer.cancel();
+        Timers.cancel(timeoutTimer);
             timeoutTimer = null;
-        }
     }
 
     @Override

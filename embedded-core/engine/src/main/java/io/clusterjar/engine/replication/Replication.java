@@ -132,9 +132,7 @@ public final class Replication implements Replicator, PropagationSink, ConfigLis
 
     private void stop() {
         started = false;
-        if (cron != null) {
-            cron.cancel();
-        }
+        Timers.cancel(cron);
     }
 
     /** Sends this iteration's writes and closes the replica links, just before shutdown. */

@@ -218,10 +218,8 @@ public final class SentinelServer implements CommandServer {
     }
 
     private void stopTimer() {
-        if (timer != null) {
-            timer.cancel();
+        Timers.cancel(timer);
             timer = null;
-        }
     }
 
     @Override

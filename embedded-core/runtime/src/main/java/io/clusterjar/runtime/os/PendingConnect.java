@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.os;
 
+import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.runtime.tcp.Poller;
@@ -20,7 +21,7 @@ final class PendingConnect {
     private static final long MAX_REFUSAL_NS = 10_000_000_000L;
 
     private final ByteArrayOutputStream buffered = new ByteArrayOutputStream(0);
-    private final NetworkLoop.Deadline deadline;
+    private final Timers.Timer deadline;
     private long startNs;
 
     /** Starts the connect timeout, in base time. */

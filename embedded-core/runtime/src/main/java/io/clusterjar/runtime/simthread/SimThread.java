@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.simthread;
 
+import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
 import io.clusterjar.runtime.virtualnet.SkipPolicy;
@@ -119,14 +120,12 @@ public final class SimThread {
         throwIfStopping();
         woken = false;
         NetworkLoop loop = owner.loop();
-        NetworkLoop.Deadline timer =
+        Timers.Timer timer =
                 untilNs == NEVER ? null : loop.schedule(untilNs - loop.skippedNs(), SkipPolicy.PREVENT, this::wakeNow);
         state = State.PARKED;
         yielded.release();
         awaitControl();
-        if (timer != null) {
-            timer.cancel();
-        }
+        Timers.cancel(timer);
         throwIfStopping();
     }
 

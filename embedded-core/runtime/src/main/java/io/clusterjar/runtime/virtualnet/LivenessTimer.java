@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.virtualnet;
 
+import io.clusterjar.engine.port.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +16,8 @@ public final class LivenessTimer {
 
     private long endNs = TcpTimeouts.NEVER;
     private boolean orphaned;
-    private NetworkLoop.@Nullable Deadline retransmissions;
-    private NetworkLoop.@Nullable Deadline probes;
+    private Timers.@Nullable Timer retransmissions;
+    private Timers.@Nullable Timer probes;
 
     public LivenessTimer(NetworkLoop loop, TcpTimeouts times, Runnable onTimeout) {
         this.loop = loop;
@@ -81,16 +82,12 @@ public final class LivenessTimer {
     }
 
     private void cancelKeepAlive() {
-        if (probes != null) {
-            probes.cancel();
+        Timers.cancel(probes);
             probes = null;
-        }
     }
 
     private void cancelRetransmission() {
-        if (retransmissions != null) {
-            retransmissions.cancel();
+        Timers.cancel(retransmissions);
             retransmissions = null;
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.clusterjar.runtime.virtualnet;
 
+import io.clusterjar.engine.port.time.Timers;
+
 /**
  * The network's view of an event loop: a single thread with a clock, timers and a buffer pool. Methods are called on
  * that loop.
@@ -12,12 +14,12 @@ public interface NetworkLoop {
     long skippedNs();
 
     /** Runs {@code task} on this loop at {@code atNs} of the network's time. A skip of idle time postpones it. */
-    default Deadline schedule(long atNs, Runnable task) {
+    default Timers.Timer schedule(long atNs, Runnable task) {
         return schedule(atNs, SkipPolicy.POSTPONE, task);
     }
 
     /** Runs {@code task} on this loop after {@code atNs - nowNs()}. */
-    Deadline schedule(long atNs, SkipPolicy policy, Runnable task);
+    Timers.Timer schedule(long atNs, SkipPolicy policy, Runnable task);
 
     /** Runs {@code task} in the next iteration of {@code receiver}, after all tasks submitted earlier. */
     void submit(NetworkLoop receiver, Runnable task);
@@ -36,9 +38,4 @@ public interface NetworkLoop {
 
     /** Adds delivered bytes to the trace hash, which is used to verify determinism. */
     default void trace(byte[] bytes, int lengthBytes) {}
-
-    /** A handle to a scheduled task. */
-    interface Deadline {
-        void cancel();
-    }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.virtualnet;
 
+import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.port.net.LinkCut;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.util.Fifo;
@@ -43,7 +44,7 @@ public final class Pipe extends LinkWatcher {
 
     private @Nullable LinkConditions conditions;
     private @Nullable LinkCut lastCut;
-    private NetworkLoop.@Nullable Deadline deadline;
+    private Timers.@Nullable Timer deadline;
     private long lastDueNs = Long.MIN_VALUE;
     /** Time of the next retransmission after a black hole. No queued segment is delivered earlier. */
     private long retransmitAtNs = Long.MIN_VALUE;
@@ -57,7 +58,7 @@ public final class Pipe extends LinkWatcher {
     /** True once a fault has closed the connection. All further segments are discarded. */
     private boolean closedByFault;
 
-    private NetworkLoop.@Nullable Deadline dropCheck;
+    private Timers.@Nullable Timer dropCheck;
 
     /** The receiving end of a pipe. Called on the pipe's loop. */
     public interface Sink {
@@ -325,10 +326,8 @@ public final class Pipe extends LinkWatcher {
 
     /** Delivers all segments that are due. */
     private void deliverDue() {
-        if (deadline != null) {
-            deadline.cancel();
+        Timers.cancel(deadline);
             deadline = null;
-        }
         while (!isIdle()) {
             long nowNs = loop.nowNs();
             LinkCut cut = conditions == null ? null : conditions.cut(nowNs);
@@ -488,10 +487,8 @@ public final class Pipe extends LinkWatcher {
         lastCut = null;
         lastDueNs = Long.MIN_VALUE;
         retransmitAtNs = Long.MIN_VALUE;
-        if (deadline != null) {
-            deadline.cancel();
+        Timers.cancel(deadline);
             deadline = null;
-        }
     }
 
     /** Discards black-holed data when the sender resets the stream. It is not retransmitted, even after healing. */
@@ -554,9 +551,7 @@ public final class Pipe extends LinkWatcher {
             if (cut != null) {
                 lastCut = cut;
             }
-            if (deadline != null) {
-                deadline.cancel();
-            }
+            Timers.cancel(deadline);
             // Deliver in the next iteration, never during the change itself.
             deadline = loop.schedule(nowNs, this::onTimer);
         }

@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.virtualnet;
 
+import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Net;
@@ -36,7 +37,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
     private long unreadBytes;
 
     private final VirtualLiveness liveness = new VirtualLiveness(this);
-    private NetworkLoop.@Nullable Deadline connectDeadline;
+    private Timers.@Nullable Timer connectDeadline;
 
     private VirtualStream(
             VirtualNetwork network,
@@ -393,10 +394,8 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
     }
 
     private void cancelConnectDeadline() {
-        if (connectDeadline != null) {
-            connectDeadline.cancel();
+        Timers.cancel(connectDeadline);
             connectDeadline = null;
-        }
     }
 
     private void send(Segment segment) {

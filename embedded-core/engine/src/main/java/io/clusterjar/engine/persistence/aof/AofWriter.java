@@ -254,10 +254,8 @@ final class AofWriter implements ConfigListener {
     void close() {
         Disk.Appender open = file;
         file = null;
-        if (wakeTimer != null) {
-            wakeTimer.cancel();
+        Timers.cancel(wakeTimer);
             wakeTimer = null;
-        }
         if (open != null) {
             open.close();
         }

@@ -413,10 +413,8 @@ public final class Checkpoints {
 
     /** Stops without writing a checkpoint. */
     public void stop() {
-        if (checkTimer != null) {
-            checkTimer.cancel();
+        Timers.cancel(checkTimer);
             checkTimer = null;
-        }
         if (background != null) {
             background.close(); // otherwise Windows cannot rename or delete the temporary file
             background = null;

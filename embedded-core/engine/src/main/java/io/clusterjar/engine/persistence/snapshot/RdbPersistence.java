@@ -121,9 +121,7 @@ public final class RdbPersistence implements Persistence, ConfigListener, Snapsh
     /** Stops checking the save points and aborts a running background save. */
     public void close() {
         cancel();
-        if (checkTimer != null) {
-            checkTimer.cancel();
-        }
+        Timers.cancel(checkTimer);
     }
 
     /**

@@ -203,9 +203,7 @@ public final class SnapshotLoader {
 
     /** Completes the current load, if any, synchronously. */
     public void finish() {
-        if (nextStep != null) {
-            nextStep.cancel();
-        }
+        Timers.cancel(nextStep);
         load(Long.MAX_VALUE);
     }
 
@@ -260,9 +258,7 @@ public final class SnapshotLoader {
 
     /** Aborts the load without notifying its listener. The old data remains, unless it was flushed first. */
     public void cancel() {
-        if (nextStep != null) {
-            nextStep.cancel();
-        }
+        Timers.cancel(nextStep);
         ByteSource waiting = rdb;
         if (loader != null) {
             release(true);

@@ -199,12 +199,8 @@ public final class SnapshotWriter {
 
     /** Aborts the current snapshot, if any, without notifying its listener. */
     public void cancel() {
-        if (nextStep != null) {
-            nextStep.cancel();
-        }
-        if (snapshot != null) {
-            snapshot.cancel();
-        }
+        Timers.cancel(nextStep);
+        Timers.cancel(snapshot);
         if (task != null) {
             reset();
         }

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.port.time;
 
+import org.jspecify.annotations.Nullable;
+
 /** Schedules tasks on the node's thread. Tasks run in deadline order, and in scheduling order for equal deadlines. */
 public interface Timers {
     /**
@@ -28,6 +30,13 @@ public interface Timers {
      */
     default void allowSkipping(Skippable part) {
         // Timers without a runtime never skip, so they have no use for the part.
+    }
+
+    /** Cancels a timer, if there is one. */
+    static void cancel(@Nullable Timer timer) {
+        if (timer != null) {
+            timer.cancel();
+        }
     }
 
     /** A handle to a scheduled task. */

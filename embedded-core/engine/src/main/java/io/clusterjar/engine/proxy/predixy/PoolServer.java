@@ -177,10 +177,8 @@ final class PoolServer {
 
     void close() {
         closed = true;
-        if (probe != null) {
-            probe.cancel();
+        Timers.cancel(probe);
             probe = null;
-        }
         for (PoolConnection connection : shared) {
             if (connection != null) {
                 connection.close();

@@ -86,9 +86,7 @@ abstract class ServerPool {
 
     final void close() {
         closed = true;
-        if (nextRefresh != null) {
-            nextRefresh.cancel();
-        }
+        Timers.cancel(nextRefresh);
         servers.values().forEach(PoolServer::close);
     }
 
