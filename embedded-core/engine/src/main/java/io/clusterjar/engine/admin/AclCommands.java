@@ -141,10 +141,7 @@ final class AclCommands implements CommandGroup {
         if (AclSyntax.hasWhitespace(name)) {
             throw new CommandError("ERR Usernames can't contain spaces or null characters");
         }
-        List<String> rules = new ArrayList<>();
-        for (int index = 3; index < call.args().count(); index++) {
-            rules.add(call.args().text(index));
-        }
+        List<String> rules = call.args().texts(3);
         boolean keepsChannels;
         try {
             keepsChannels = users().setUser(name, rules);

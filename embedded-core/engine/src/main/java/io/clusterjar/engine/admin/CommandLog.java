@@ -71,7 +71,7 @@ final class CommandLog implements CommandGroup, CallListener {
         if (command.has(CommandFlag.SKIP_SLOWLOG)) {
             return;
         }
-        long requestBytes = requestBytes(args);
+        long requestBytes = args.encodedBytes();
         if (reaches(requestBytes, ConfigKey.COMMANDLOG_REQUEST_LARGER_THAN)) {
             requests.add(client, command, args, requestBytes);
         }
@@ -84,22 +84,7 @@ final class CommandLog implements CommandGroup, CallListener {
         return config.number(threshold) >= 0 && bytes >= config.number(threshold);
     }
 
-    /** Returns the size of a request as a RESP array. */
-    static long requestBytes(Args args) {
-        long bytes = headerBytes(args.count());
-        for (int i = 0; i < args.count(); i++) {
-            bytes += headerBytes(args.length(i)) + args.length(i) + "\r\n".length();
-        }
-        return bytes;
-    }
 
-    private static int headerBytes(int number) {
-        int bytes = "*0\r\n".length();
-        for (int rest = number; rest >= 10; rest /= 10) {
-            bytes++;
-        }
-        return bytes;
-    }
 
     void reset() {
         requests.reset();

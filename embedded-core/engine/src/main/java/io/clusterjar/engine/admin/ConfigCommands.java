@@ -32,7 +32,7 @@ final class ConfigCommands {
     static CallOutcome get(Call call) {
         Map<String, String> values =
                 call.config().profile().has(ConfigFeature.SORTED_CONFIG_GET) ? new TreeMap<>() : new LinkedHashMap<>();
-        call.config().get(textArgs(call, 2), values::put);
+        call.config().get(call.args().texts(2), values::put);
         Reply reply = call.reply();
         reply.map(values.size());
         values.forEach((name, value) -> {
@@ -46,7 +46,7 @@ final class ConfigCommands {
         if (call.args().count() % 2 != 0) {
             throw CommandError.syntax();
         }
-        List<String> namesAndValues = textArgs(call, 2);
+        List<String> namesAndValues = call.args().texts(2);
         if (role.isLoading() && call.config().isDeniedWhileLoading(namesAndValues)) {
             throw new CommandError(DatasetLoader.LOADING_ERROR);
         }
@@ -106,11 +106,4 @@ final class ConfigCommands {
                 : List.of();
     }
 
-    private static List<String> textArgs(Call call, int from) {
-        List<String> values = new ArrayList<>();
-        for (int i = from; i < call.args().count(); i++) {
-            values.add(call.args().text(i));
-        }
-        return values;
-    }
 }

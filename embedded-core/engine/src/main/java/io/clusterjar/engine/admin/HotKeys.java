@@ -97,7 +97,7 @@ final class HotKeys implements CommandGroup, CallListener {
     private void record(Command command, Args args, long spentNs, long replyBytes) {
         HotKeysMeasurement running = running();
         if (running != null && keys.find(command.spec(), args) > 0) {
-            running.record(args, keys, spentNs, CommandLog.requestBytes(args) + replyBytes);
+            running.record(args, keys, spentNs, args.encodedBytes() + replyBytes);
         }
     }
 

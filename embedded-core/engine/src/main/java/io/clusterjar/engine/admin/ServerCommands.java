@@ -97,10 +97,7 @@ final class ServerCommands implements CommandGroup {
     }
 
     private CallOutcome info(EngineCall call) {
-        List<String> sections = new ArrayList<>();
-        for (int i = 1; i < call.args().count(); i++) {
-            sections.add(call.args().text(i));
-        }
+        List<String> sections = call.args().texts(1);
         return call.reply().verbatim(server.info().render(sections, call.connection()));
     }
 

@@ -88,29 +88,19 @@ final class SlotStatistics implements Redirects, CallListener {
         command = request.command();
         slot = router.lastSlot();
         replyStart = request.client().out().length();
-        requestBytes = encodedBytes(request.args());
+        requestBytes = request.args().encodedBytes();
         writeBytes = request.command().has(CommandFlag.WRITE) ? requestBytes : 0;
         if (request.session().inTransaction()) {
             requestBytes += MULTI_BYTES;
             for (Transaction.Queued queued : request.session().transaction().queue()) {
-                long bytes = encodedBytes(queued.args());
+                long bytes = queued.args().encodedBytes();
                 requestBytes += bytes;
                 writeBytes += queued.command().has(CommandFlag.WRITE) ? bytes : 0;
             }
         }
     }
 
-    private static long encodedBytes(Args args) {
-        long bytes = headerBytes(args.count());
-        for (int i = 0; i < args.count(); i++) {
-            bytes += headerBytes(args.length(i)) + args.length(i) + 2L;
-        }
-        return bytes;
-    }
 
-    private static int headerBytes(int number) {
-        return Integer.toString(number).length() + 3;
-    }
 
     @Override
     public void onBlocked(Connection blocked, Command blocking, Args args) {

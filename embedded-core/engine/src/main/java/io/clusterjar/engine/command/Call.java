@@ -147,6 +147,12 @@ public interface Call {
 
     boolean remove(Database db, byte[] key);
 
+    /** Removes a collection that has lost its last element, and publishes {@code del}. */
+    default void removeEmptied(int argIndex) {
+        remove(argIndex);
+        notify(db(), args().copy(argIndex), KeyEvent.GENERIC, "del");
+    }
+
     /**
      * Signals a modified key to {@code WATCH}, client tracking and keyspace notifications, and to clients blocked in
      * {@code XREADGROUP} if the stream is gone. Increments {@code dirty}, so the command is propagated.

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.connection;
 
+import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
@@ -249,13 +250,7 @@ public final class ClientCommands implements CommandGroup {
         return call.reply().ok();
     }
 
-    static boolean isOn(Args args) {
-        if (args.is(2, "on")) {
-            return true;
-        }
-        if (args.is(2, "off")) {
-            return false;
-        }
-        throw CommandError.syntax();
-    }
+static boolean isOn(Args args) {
+return Keywords.isFirst(args, 2, "on", "off");
+}
 }

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.protocol;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Arrays;
 
 /**
@@ -107,6 +109,32 @@ public final class Args {
         return new String(buffer, offsets[i], lengths[i], java.nio.charset.StandardCharsets.ISO_8859_1);
     }
 
+    /** Returns the arguments from index {@code from}, decoded as ISO 8859-1. */
+    public List<String> texts(int from) {
+        List<String> texts = new ArrayList<>();
+        for (int i = from; i < count; i++) {
+            texts.add(text(i));
+        }
+        return texts;
+    }
+
+    /** Returns the size of the request as a RESP array. */
+    public long encodedBytes() {
+        long bytes = headerBytes(count);
+        for (int i = 0; i < count; i++) {
+            bytes += headerBytes(lengths[i]) + lengths[i] + 2L;
+        }
+        return bytes;
+    }
+
+    private static int headerBytes(int number) {
+        int bytes = "*0\r\n".length();
+        for (int rest = number; rest >= 10; rest /= 10) {
+            bytes++;
+        }
+        return bytes;
+    }
+
     /** Returns true if argument {@code i} equals the lower-case keyword, ignoring ASCII case. */
     public boolean is(int i, String keyword) {
         int length = lengths[i];
@@ -128,11 +156,7 @@ public final class Args {
 
     /** Returns a copy that owns its bytes. */
     public Args detach() {
-        byte[][] values = new byte[count][];
-        for (int i = 0; i < count; i++) {
-            values[i] = copy(i);
-        }
-        return of(values);
+return of(toArray());
     }
 
     public byte[][] toArray() {

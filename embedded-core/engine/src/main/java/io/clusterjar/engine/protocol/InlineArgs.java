@@ -23,11 +23,7 @@ public final class InlineArgs {
     public static List<String> of(byte[] bytes) {
         Args args = new Args();
         split(bytes, 0, bytes.length, args);
-        List<String> result = new ArrayList<>(args.count());
-        for (int i = 0; i < args.count(); i++) {
-            result.add(args.text(i));
-        }
-        return result;
+        return args.texts(0);
     }
 
     /**

@@ -38,10 +38,7 @@ final class SentinelConfigCommands {
 
     /** Applies options in order. Those before an invalid option stay applied and are saved. */
     CallOutcome set(Call call, MonitoredMaster master) {
-        List<String> options = new ArrayList<>();
-        for (int i = 3; i < call.args().count(); i++) {
-            options.add(call.args().text(i));
-        }
+        List<String> options = call.args().texts(3);
         String error = server.stateMachine().options().set(master, options);
         if (error != null) {
             server.save();

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.bitmap;
 
+import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -36,11 +37,11 @@ final class BitReads {
         }
         long start = argCount > 2 ? NumericArgs.parseLong(args, 2) : 0;
         boolean unitFirst = call.has(KeyFeature.BITCOUNT_UNIT_BEFORE_END);
-        boolean bits = argCount == 5 && unitFirst && isBitUnit(args, 4);
+        boolean bits = argCount == 5 && unitFirst && Keywords.isFirst(args, 4, "bit", "byte");
         long end = argCount > 3 ? NumericArgs.parseLong(args, 3) : -1;
         boolean empty = start < 0 && end < 0 && start > end;
         if (argCount == 5 && !unitFirst && (validatesFirst || !empty)) {
-            bits = isBitUnit(args, 4);
+            bits = Keywords.isFirst(args, 4, "bit", "byte");
         }
         if (validatesFirst) {
             value = call.read(1, StringValue.class);
@@ -70,7 +71,7 @@ final class BitReads {
             throw CommandError.syntax();
         }
         long start = argCount > 3 ? NumericArgs.parseLong(args, 3) : 0;
-        boolean bits = argCount == 6 && isBitUnit(args, 5);
+        boolean bits = argCount == 6 && Keywords.isFirst(args, 5, "bit", "byte");
         long end = argCount > 4 ? NumericArgs.parseLong(args, 4) : -1;
         if (validatesFirst) {
             value = call.read(1, StringValue.class);
@@ -89,15 +90,6 @@ final class BitReads {
         return call.reply().integer(found);
     }
 
-    private static boolean isBitUnit(Args args, int argIndex) {
-        if (args.is(argIndex, "bit")) {
-            return true;
-        }
-        if (args.is(argIndex, "byte")) {
-            return false;
-        }
-        throw CommandError.syntax();
-    }
 
     /** The half-open bit range {@code [from, end)}. */
     private record Range(long from, long end) {

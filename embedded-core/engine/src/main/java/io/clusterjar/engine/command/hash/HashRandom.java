@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.hash;
 
+import io.clusterjar.engine.command.RandomSamples;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -20,12 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code HRANDFIELD}. */
 final class HashRandom {
-    private static final String OUT_OF_RANGE = "ERR value is out of range";
-    /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
-    private static final long MAX_SAMPLES = 1L << 24;
-    /** If at least 1/3 of the fields is requested, they are selected in one pass over the hash. */
-    private static final int SAMPLING_RATIO = 3;
-
     private HashRandom() {}
 
     static CallOutcome hrandField(Call call) {
@@ -66,18 +61,8 @@ final class HashRandom {
 
     private static CallOutcome hrandFieldCount(Call call) {
         Args args = call.args();
-        long count = NumericArgs.parseLong(args, 2);
-        if (count == Long.MIN_VALUE) {
-            throw new CommandError(
-                    "ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807");
-        }
-        boolean withValues = args.count() > 3;
-        if (args.count() > 4 || (withValues && !args.is(3, "withvalues"))) {
-            throw CommandError.syntax();
-        }
-        if (withValues && (count < -Long.MAX_VALUE / 2 || count > Long.MAX_VALUE / 2)) {
-            throw new CommandError(OUT_OF_RANGE);
-        }
+        long count = RandomSamples.parseCount(args);
+        boolean withValues = RandomSamples.parseWithValues(args, count, "withvalues");
         HashValue hash = readLiveFields(call);
         if (hash == null || count == 0) {
             return call.reply().array(0);
@@ -88,9 +73,7 @@ final class HashRandom {
     }
 
     private static CallOutcome replyRepeating(Call call, HashValue hash, long count, boolean withValues) {
-        if (count > MAX_SAMPLES) {
-            throw new CommandError(OUT_OF_RANGE);
-        }
+        RandomSamples.checkRepeating(count);
         Reply reply = call.reply();
         writeHeader(reply, count, withValues);
         for (long remaining = count; remaining > 0; remaining--) {
@@ -132,7 +115,7 @@ final class HashRandom {
     private static Collection<Field> distinct(Call call, HashValue hash, long count) {
         RandomSource random = call.random();
         MemoryBudget budget = MemoryBudget.forReply(call, null);
-        if (hash.isTable() && count < hash.size() / SAMPLING_RATIO) {
+        if (hash.isTable() && count < hash.size() / RandomSamples.SAMPLING_RATIO) {
             Map<ByteBuffer, Field> sampled = new LinkedHashMap<>();
             while (sampled.size() < count) {
                 Field field = hash.random(random);

@@ -121,9 +121,7 @@ final class HashWrites {
 
     static void deleteKeyIfEmpty(Call call, HashValue hash) {
         if (hash.size() == 0) {
-            byte[] key = call.args().copy(1);
-            call.remove(1);
-            call.notify(call.db(), key, KeyEvent.GENERIC, "del");
+            call.removeEmptied(1);
         }
     }
 

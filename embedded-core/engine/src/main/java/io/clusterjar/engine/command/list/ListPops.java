@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.list;
 
+import io.clusterjar.engine.command.MultiPopOptions;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -56,29 +57,29 @@ final class ListPops {
     }
 
     static CallOutcome lmpop(Call call) {
-        PopOptions options = PopOptions.parse(call.args(), 1);
+        MultiPopOptions options = MultiPopOptions.parse(call.args(), 1, "left", "right");
         return popFirst(call, options, 2) ? call.reply().done() : call.reply().nullArray();
     }
 
     static CallOutcome blmpop(Call call) {
-        PopOptions options = PopOptions.parse(call.args(), 2);
+        MultiPopOptions options = MultiPopOptions.parse(call.args(), 2, "left", "right");
         long timeoutMs = Timeouts.secondsAsMs(call, 1);
         return popFirst(call, options, 3)
                 ? call.reply().done()
-                : call.blockForKeys(3, 2 + options.keys, ValueType.LIST, timeoutMs);
+                : call.blockForKeys(3, 2 + options.keys(), ValueType.LIST, timeoutMs);
     }
 
-    private static boolean popFirst(Call call, PopOptions options, int firstKey) {
+    private static boolean popFirst(Call call, MultiPopOptions options, int firstKey) {
         Args args = call.args();
-        for (int key = firstKey; key < firstKey + options.keys; key++) {
+        for (int key = firstKey; key < firstKey + options.keys(); key++) {
             ListValue list = call.write(key, ListValue.class);
             if (list != null) {
-                long count = Math.min(options.count, list.size());
+                long count = Math.min(options.count(), list.size());
                 call.propagateAs(
-                        options.atHead ? ListSupport.LPOP : ListSupport.RPOP, args.copy(key), Bytes.decimal(count));
+                        options.atStart() ? ListSupport.LPOP : ListSupport.RPOP, args.copy(key), Bytes.decimal(count));
                 call.reply().array(2);
                 call.reply().bulk(args.buffer(), args.offset(key), args.length(key));
-                popMany(call, key, list, options.atHead, count);
+                popMany(call, key, list, options.atStart(), count);
                 return true;
             }
         }
@@ -101,34 +102,5 @@ final class ListPops {
         list.removeRange(atHead ? 0 : list.size() - count, count);
         ListSupport.afterPop(call, key, list, atHead, count);
         return reply.done();
-    }
-
-    /** {@code numkeys key [key ...] LEFT | RIGHT [COUNT count]}. */
-    private static final class PopOptions {
-        private int keys;
-        private boolean atHead;
-        private long count = 1;
-
-        static PopOptions parse(Args args, int numkeysArg) {
-            PopOptions options = new PopOptions();
-            long keys =
-                    NumericArgs.parseLong(args, numkeysArg, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
-            if (keys >= args.count() - numkeysArg - 1) {
-                throw CommandError.syntax();
-            }
-            options.keys = (int) keys;
-            int argIndex = numkeysArg + options.keys + 1;
-            options.atHead = ListSupport.isLeft(args, argIndex++);
-            boolean hasCount = false;
-            for (; argIndex < args.count(); argIndex += 2) {
-                if (hasCount || !args.is(argIndex, "count") || argIndex + 1 == args.count()) {
-                    throw CommandError.syntax();
-                }
-                options.count = NumericArgs.parseLong(
-                        args, argIndex + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
-                hasCount = true;
-            }
-            return options;
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.list;
 
+import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.Encodings;
@@ -33,8 +34,7 @@ final class ListSupport {
     /** Deletes the key if the list is empty. Otherwise lets the list convert to a smaller encoding. */
     static void afterShrink(Call call, int key, ListValue list) {
         if (list.size() == 0) {
-            call.remove(key);
-            call.notify(call.db(), call.args().copy(key), KeyEvent.GENERIC, "del");
+            call.removeEmptied(key);
         } else {
             list.afterShrink(nodeLimit(call));
         }
@@ -42,12 +42,6 @@ final class ListSupport {
 
     /** Parses {@code LEFT} (true) or {@code RIGHT} (false). */
     static boolean isLeft(Args args, int argIndex) {
-        if (args.is(argIndex, "left")) {
-            return true;
-        }
-        if (args.is(argIndex, "right")) {
-            return false;
-        }
-        throw CommandError.syntax();
-    }
+return Keywords.isFirst(args, argIndex, "left", "right");
+}
 }

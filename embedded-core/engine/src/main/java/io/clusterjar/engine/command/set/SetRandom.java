@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.set;
 
+import io.clusterjar.engine.command.RandomSamples;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -27,10 +28,6 @@ final class SetRandom {
     private static final byte[] UNLINK = Bytes.latin1("UNLINK");
     /** Maximum number of members in one propagated {@code SREM}. */
     private static final int SREM_BATCH_SIZE = 1024;
-    /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
-    private static final long MAX_SAMPLES = 1L << 24;
-    /** If at least 1/3 of the members is requested, they are selected in one pass over the set. */
-    private static final int SAMPLING_RATIO = 3;
     /**
      * Redis rebuilds the set if this many times more members are popped than remain ({@code SPOP_MOVE_STRATEGY_MUL}).
      */
@@ -71,8 +68,7 @@ final class SetRandom {
             call.dirty(set.size() - 1);
             SetReads.replyMembers(reply, set);
             call.propagateAs(call.config().flag(ConfigKey.LAZYFREE_LAZY_SERVER_DEL) ? UNLINK : DEL, args.copy(1));
-            call.remove(1);
-            call.notify(call.db(), args.copy(1), KeyEvent.GENERIC, "del");
+            call.removeEmptied(1);
             return reply.done();
         }
         Collection<byte[]> selected = distinct(call, set, count);
@@ -114,20 +110,14 @@ final class SetRandom {
     }
 
     private static CallOutcome srandmemberCount(Call call) {
-        long count = NumericArgs.parseLong(call.args(), 2);
-        if (count == Long.MIN_VALUE) {
-            throw new CommandError(
-                    "ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807");
-        }
+        long count = RandomSamples.parseCount(call.args());
         SetValue set = call.read(1, SetValue.class);
         Reply reply = call.reply();
         if (set == null || count == 0) {
             return reply.array(0);
         }
         if (count < 0) {
-            if (-count > MAX_SAMPLES) {
-                throw new CommandError("ERR value is out of range");
-            }
+            RandomSamples.checkRepeating(-count);
             reply.array(-count);
             for (long remaining = -count; remaining > 0; remaining--) {
                 reply.bulk(set.random(call.random()));
@@ -147,7 +137,7 @@ final class SetRandom {
     private static Collection<byte[]> distinct(Call call, SetValue set, long count) {
         RandomSource random = call.random();
         MemoryBudget budget = MemoryBudget.forReply(call, null);
-        if (set.isTable() && count < set.size() / SAMPLING_RATIO) {
+        if (set.isTable() && count < set.size() / RandomSamples.SAMPLING_RATIO) {
             Map<ByteBuffer, byte[]> sampled = new LinkedHashMap<>();
             while (sampled.size() < count) {
                 byte[] member = set.random(random);

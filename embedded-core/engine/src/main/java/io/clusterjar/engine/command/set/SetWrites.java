@@ -91,8 +91,7 @@ final class SetWrites {
 
     static void removeIfEmpty(Call call, int argIndex, SetValue set) {
         if (set.size() == 0) {
-            call.remove(argIndex);
-            call.notify(call.db(), call.args().copy(argIndex), KeyEvent.GENERIC, "del");
+            call.removeEmptied(argIndex);
         }
     }
 }

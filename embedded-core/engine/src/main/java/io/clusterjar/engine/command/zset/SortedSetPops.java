@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.zset;
 
+import io.clusterjar.engine.command.MultiPopOptions;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -63,30 +64,30 @@ final class SortedSetPops {
     }
 
     static CallOutcome zmpop(Call call) {
-        PopOptions options = PopOptions.parse(call.args(), 1);
+        MultiPopOptions options = MultiPopOptions.parse(call.args(), 1, "min", "max");
         return popFirst(call, options, 2) ? call.reply().done() : call.reply().nullArray();
     }
 
     static CallOutcome bzmpop(Call call) {
-        PopOptions options = PopOptions.parse(call.args(), 2);
+        MultiPopOptions options = MultiPopOptions.parse(call.args(), 2, "min", "max");
         long timeoutMs = Timeouts.secondsAsMs(call, 1);
         return popFirst(call, options, 3)
                 ? call.reply().done()
-                : call.blockForKeys(3, 2 + options.keys, ValueType.ZSET, timeoutMs);
+                : call.blockForKeys(3, 2 + options.keys(), ValueType.ZSET, timeoutMs);
     }
 
-    private static boolean popFirst(Call call, PopOptions options, int firstKey) {
+    private static boolean popFirst(Call call, MultiPopOptions options, int firstKey) {
         Args args = call.args();
         Reply reply = call.reply();
-        for (int key = firstKey; key < firstKey + options.keys; key++) {
+        for (int key = firstKey; key < firstKey + options.keys(); key++) {
             SortedSetValue set = call.write(key, SortedSetValue.class);
             if (set != null) {
-                long count = Math.min(options.count, set.size());
-                call.propagateAs(options.highest ? ZPOPMAX : ZPOPMIN, args.copy(key), Bytes.decimal(count));
+                long count = Math.min(options.count(), set.size());
+                call.propagateAs(options.atStart() ? ZPOPMIN : ZPOPMAX, args.copy(key), Bytes.decimal(count));
                 reply.array(2);
                 reply.bulk(args.buffer(), args.offset(key), args.length(key));
                 reply.array(count);
-                popMembers(call, key, set, options.highest, count, (member, score) -> {
+                popMembers(call, key, set, !options.atStart(), count, (member, score) -> {
                     reply.array(2);
                     reply.bulk(member);
                     reply.dbl(score);
@@ -114,37 +115,5 @@ final class SortedSetPops {
         call.changed(key, KeyEvent.ZSET, highest ? "zpopmax" : "zpopmin");
         call.dirty(count - 1);
         SortedSetRemove.removeIfEmpty(call, key, set);
-    }
-
-    /** {@code numkeys key [key ...] MIN | MAX [COUNT count]}. */
-    private static final class PopOptions {
-        private int keys;
-        private boolean highest;
-        private long count = 1;
-
-        static PopOptions parse(Args args, int numkeysArg) {
-            PopOptions options = new PopOptions();
-            long keys =
-                    NumericArgs.parseLong(args, numkeysArg, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
-            if (keys >= args.count() - numkeysArg - 1) {
-                throw CommandError.syntax();
-            }
-            options.keys = (int) keys;
-            int argIndex = numkeysArg + options.keys + 1;
-            options.highest = args.is(argIndex, "max");
-            if (!options.highest && !args.is(argIndex, "min")) {
-                throw CommandError.syntax();
-            }
-            boolean hasCount = false;
-            for (argIndex++; argIndex < args.count(); argIndex += 2) {
-                if (hasCount || !args.is(argIndex, "count") || argIndex + 1 == args.count()) {
-                    throw CommandError.syntax();
-                }
-                options.count = NumericArgs.parseLong(
-                        args, argIndex + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
-                hasCount = true;
-            }
-            return options;
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.zset;
 
+import io.clusterjar.engine.command.RandomSamples;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -13,11 +14,6 @@ import java.util.Set;
 
 /** {@code ZRANDMEMBER key [count [WITHSCORES]]}. */
 final class SortedSetRandom {
-    /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
-    private static final long MAX_SAMPLES = 1L << 24;
-    /** If at least 1/3 of the members is requested, they are selected in one pass over the set. */
-    private static final int SAMPLING_RATIO = 3;
-
     private SortedSetRandom() {}
 
     static CallOutcome zrandmember(Call call) {
@@ -34,18 +30,8 @@ final class SortedSetRandom {
 
     private static CallOutcome zrandmemberCount(Call call) {
         Args args = call.args();
-        long count = NumericArgs.parseLong(args, 2);
-        if (count == Long.MIN_VALUE) {
-            throw new CommandError(
-                    "ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807");
-        }
-        boolean withScores = args.count() > 3;
-        if (args.count() > 4 || (withScores && !args.is(3, "withscores"))) {
-            throw CommandError.syntax();
-        }
-        if (withScores && (count < -Long.MAX_VALUE / 2 || count > Long.MAX_VALUE / 2)) {
-            throw new CommandError("ERR value is out of range");
-        }
+        long count = RandomSamples.parseCount(args);
+        boolean withScores = RandomSamples.parseWithValues(args, count, "withscores");
         SortedSetValue set = call.read(1, SortedSetValue.class);
         if (set == null || count == 0) {
             return call.reply().array(0);
@@ -60,9 +46,7 @@ final class SortedSetRandom {
     }
 
     private static void repeating(SortedSetValue set, long count, ScoredReply reply, RandomSource random) {
-        if (count > MAX_SAMPLES) {
-            throw new CommandError("ERR value is out of range");
-        }
+        RandomSamples.checkRepeating(count);
         reply.writeHeader(count);
         for (long remaining = count; remaining > 0; remaining--) {
             set.forRange(random.nextInt(set.size()), 1, false, reply);
@@ -73,7 +57,7 @@ final class SortedSetRandom {
     private static void distinct(Call call, SortedSetValue set, long count, ScoredReply reply) {
         RandomSource random = call.random();
         reply.writeHeader(count);
-        if (count < set.size() / SAMPLING_RATIO) {
+        if (count < set.size() / RandomSamples.SAMPLING_RATIO) {
             Set<Integer> ranks = new LinkedHashSet<>();
             MemoryBudget budget = MemoryBudget.forReply(call, null);
             while (ranks.size() < count) {

@@ -50,8 +50,7 @@ final class SortedSetRemove {
 
     static void removeIfEmpty(Call call, int argIndex, SortedSetValue set) {
         if (set.size() == 0) {
-            call.remove(argIndex);
-            call.notify(call.db(), call.args().copy(argIndex), KeyEvent.GENERIC, "del");
+            call.removeEmptied(argIndex);
         }
     }
 }
