@@ -239,7 +239,6 @@ final class BlobMap {
         return count;
     }
 
-
     /** Writes the summary record, closes the map and syncs the file. */
     void close(long highestId) {
         boolean summaryWritten = put(SUMMARY_KEY, encodePair(highestId, bytes));

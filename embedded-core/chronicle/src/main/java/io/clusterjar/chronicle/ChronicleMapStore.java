@@ -235,7 +235,6 @@ final class ChronicleMapStore implements BlobStore {
         return maps().stream().mapToLong(BlobMap::count).sum();
     }
 
-
     @Override
     public void close() {
         long last = lastId();

@@ -136,7 +136,6 @@ public final class LuaVm {
         return new Closure(new LinkedPrototype(compiled, name, lineHook != null), globals);
     }
 
-
     /**
      * Runs a function to completion.
      *

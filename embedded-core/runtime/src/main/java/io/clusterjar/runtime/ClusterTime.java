@@ -186,7 +186,6 @@ public final class ClusterTime {
         return speed;
     }
 
-
     /**
      * Sets the speed relative to real time. A frozen clock stays frozen.
      *

@@ -1,7 +1,6 @@
 package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.time.Timers;
-import io.clusterjar.runtime.virtualnet.NetworkLoop;
 import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import org.jspecify.annotations.Nullable;
 

@@ -74,7 +74,6 @@ public final class SkewedClock implements Clock {
         return heartbeat;
     }
 
-
     /** Excludes a skip of base time from heartbeat time, and returns its length on this clock in milliseconds. */
     long beforeSkip(long durationNs) {
         long durationMs = wholeMs(durationNs);
@@ -121,7 +120,6 @@ public final class SkewedClock implements Clock {
             host.skipping.onChange();
         });
     }
-
 
     /** Returns the total drift of wall time. Called on the node's loop or at a safepoint. */
     public long wallDriftNs() {

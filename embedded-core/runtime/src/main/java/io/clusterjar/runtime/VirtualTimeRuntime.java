@@ -93,7 +93,6 @@ public final class VirtualTimeRuntime extends NodeRuntime {
         return loops.get(0).traceHash();
     }
 
-
     /** Fails the run after an error that belongs to no node. */
     private void taskFailed(EventLoop loop, Throwable failure) {
         threads.reportFailure(BACKGROUND_SOURCE, failure);

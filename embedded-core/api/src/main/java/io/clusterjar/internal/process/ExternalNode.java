@@ -95,7 +95,7 @@ final class ExternalNode extends RemoteNode {
     @Override
     public void onTerminated() {
         Timers.cancel(pollTimer);
-            pollTimer = null;
+        pollTimer = null;
         if (changed && !controller.isUnreachable()) {
             restoreSettings();
         }

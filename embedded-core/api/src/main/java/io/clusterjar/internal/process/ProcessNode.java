@@ -282,7 +282,7 @@ final class ProcessNode extends RemoteNode {
 
     private void stopPolling() {
         Timers.cancel(pollTimer);
-            pollTimer = null;
+        pollTimer = null;
     }
 
     // ---- queries

@@ -57,9 +57,8 @@ final class AclCommands implements CommandGroup {
         Collection<User> users = users().all();
         return switch ((AclCommand) definition) {
             case ACL_WHOAMI -> reply.bulk(call.session().user().name());
-            case ACL_USERS -> replyArray(reply, users.stream().map(User::name).toList());
-            case ACL_LIST ->
-                replyArray(reply, users.stream().map(User::toString).toList());
+            case ACL_USERS -> reply.texts(users.stream().map(User::name).toList());
+            case ACL_LIST -> reply.texts(users.stream().map(User::toString).toList());
             case ACL_CAT -> categories(call);
             case ACL_GETUSER -> write(reply, users().find(call.args().text(2)));
             case ACL_SETUSER -> setUser(call);
@@ -93,12 +92,6 @@ final class AclCommands implements CommandGroup {
         return access.users();
     }
 
-    private static CallOutcome replyArray(Reply reply, List<String> texts) {
-        reply.array(texts.size());
-        texts.forEach(reply::bulk);
-        return reply.done();
-    }
-
     // ---- users
 
     private static CallOutcome write(Reply reply, @Nullable User user) {
@@ -111,7 +104,7 @@ final class AclCommands implements CommandGroup {
         reply.set(user.flags().size());
         user.flags().forEach(reply::bulk);
         reply.bulk("passwords");
-        replyArray(reply, user.passwords());
+        reply.texts(user.passwords());
         write(reply, user.selectors().get(0));
         reply.bulk("selectors");
         reply.array(user.selectors().size() - 1);
@@ -123,16 +116,12 @@ final class AclCommands implements CommandGroup {
     }
 
     private static void write(Reply reply, AclSelector selector) {
-        reply.bulk("commands");
-        reply.bulk(selector.commandRules());
-        reply.bulk("keys");
-        reply.bulk(selector.keyRules());
-        reply.bulk("channels");
-        reply.bulk(selector.channelRules());
+        reply.field("commands", selector.commandRules());
+        reply.field("keys", selector.keyRules());
+        reply.field("channels", selector.channelRules());
         String databases = selector.databaseRules();
         if (databases != null) {
-            reply.bulk("databases");
-            reply.bulk(databases);
+            reply.field("databases", databases);
         }
     }
 
@@ -198,7 +187,7 @@ final class AclCommands implements CommandGroup {
 
     private CallOutcome categories(EngineCall call) {
         if (call.args().count() == 2) {
-            return replyArray(call.reply(), AclCategory.names(-1, call.profile()));
+            return call.reply().texts(AclCategory.names(-1, call.profile()));
         }
         String requested = call.args().text(2);
         int category = AclCategory.byName(requested, call.profile());
@@ -208,7 +197,7 @@ final class AclCommands implements CommandGroup {
         }
         List<String> names = new ArrayList<>();
         commands.all().forEach(command -> collect(names, command, category));
-        return replyArray(call.reply(), names);
+        return call.reply().texts(names);
     }
 
     private static void collect(List<String> names, Command command, int category) {

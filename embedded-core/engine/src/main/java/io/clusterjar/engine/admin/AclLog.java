@@ -111,26 +111,17 @@ final class AclLog {
 
     private static void write(Reply reply, Entry entry, long nowMs) {
         reply.map(10);
-        reply.bulk("count");
-        reply.integer(entry.count);
-        reply.bulk("reason");
-        reply.bulk(entry.denial.reason().label());
-        reply.bulk("context");
-        reply.bulk(entry.context.name().toLowerCase(Locale.ROOT));
-        reply.bulk("object");
-        reply.bulk(entry.denial.object());
-        reply.bulk("username");
-        reply.bulk(entry.denial.user());
+        reply.field("count", entry.count);
+        reply.field("reason", entry.denial.reason().label());
+        reply.field("context", entry.context.name().toLowerCase(Locale.ROOT));
+        reply.field("object", entry.denial.object());
+        reply.field("username", entry.denial.user());
         reply.bulk("age-seconds");
         reply.dbl((nowMs - entry.updatedMs) / 1000.0);
-        reply.bulk("client-info");
-        reply.bulk(entry.client);
-        reply.bulk("entry-id");
-        reply.integer(entry.id);
-        reply.bulk("timestamp-created");
-        reply.integer(entry.createdMs);
-        reply.bulk("timestamp-last-updated");
-        reply.integer(entry.updatedMs);
+        reply.field("client-info", entry.client);
+        reply.field("entry-id", entry.id);
+        reply.field("timestamp-created", entry.createdMs);
+        reply.field("timestamp-last-updated", entry.updatedMs);
     }
 
     long deniedDatabases() {

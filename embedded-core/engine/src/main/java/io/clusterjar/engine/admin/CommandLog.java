@@ -84,8 +84,6 @@ final class CommandLog implements CommandGroup, CallListener {
         return config.number(threshold) >= 0 && bytes >= config.number(threshold);
     }
 
-
-
     void reset() {
         requests.reset();
         replies.reset();

@@ -18,7 +18,6 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.profile.ConfigFeature;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,5 +104,4 @@ final class ConfigCommands {
                 ? access.users().all().stream().map(User::toString).toList()
                 : List.of();
     }
-
 }

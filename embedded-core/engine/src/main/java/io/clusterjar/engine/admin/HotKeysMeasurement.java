@@ -81,10 +81,8 @@ final class HotKeysMeasurement {
         Map<String, Long> totals = totals();
         reply.array(1);
         reply.map(3 + totals.size() + (options.cpu ? 1 : 0) + (options.net ? 1 : 0));
-        reply.bulk("tracking-active");
-        reply.integer(isActive());
-        reply.bulk("sample-ratio");
-        reply.integer(options.sampleRatio);
+        reply.field("tracking-active", isActive() ? 1 : 0);
+        reply.field("sample-ratio", options.sampleRatio);
         reply.bulk("selected-slots");
         writeSlots(reply);
         totals.forEach((name, value) -> {

@@ -110,8 +110,7 @@ final class LatencyCommands {
             before = cumulative;
         }
         reply.map(2);
-        reply.bulk("calls");
-        reply.integer(before);
+        reply.field("calls", before);
         reply.bulk("histogram_usec");
         reply.map(pairs.size() / 2);
         pairs.forEach(reply::integer);

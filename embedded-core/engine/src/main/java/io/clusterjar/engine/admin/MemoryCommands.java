@@ -87,44 +87,39 @@ final class MemoryCommands {
         long net = used - usage.startup();
         Reply reply = call.reply();
         reply.map(27 + databases.size());
-        number(reply, "peak.allocated", memory.peakBytes());
-        number(reply, "total.allocated", used);
-        number(reply, "startup.allocated", usage.startup());
-        number(reply, "replication.backlog", usage.backlog());
-        number(reply, "clients.slaves", usage.replicas());
-        number(reply, "clients.normal", usage.normalClients());
-        number(reply, "cluster.links", 0);
-        number(reply, "aof.buffer", 0);
-        number(reply, "lua.caches", env.stats().scriptBytes);
-        number(reply, "functions.caches", usedMemory.functionBytes());
+        reply.field("peak.allocated", memory.peakBytes());
+        reply.field("total.allocated", used);
+        reply.field("startup.allocated", usage.startup());
+        reply.field("replication.backlog", usage.backlog());
+        reply.field("clients.slaves", usage.replicas());
+        reply.field("clients.normal", usage.normalClients());
+        reply.field("cluster.links", 0);
+        reply.field("aof.buffer", 0);
+        reply.field("lua.caches", env.stats().scriptBytes);
+        reply.field("functions.caches", usedMemory.functionBytes());
         for (Database db : databases) {
             reply.bulk("db." + db.index());
             reply.map(3);
-            number(reply, "overhead.hashtable.main", db.redisKeyTableBytes());
-            number(reply, "overhead.hashtable.expires", db.redisExpiryTableBytes());
-            number(reply, "overhead.hashtable.slot-to-keys", db.redisSlotLinkBytes());
+            reply.field("overhead.hashtable.main", db.redisKeyTableBytes());
+            reply.field("overhead.hashtable.expires", db.redisExpiryTableBytes());
+            reply.field("overhead.hashtable.slot-to-keys", db.redisSlotLinkBytes());
         }
-        number(reply, "overhead.total", usage.overhead());
-        number(reply, "keys.count", keys);
-        number(reply, "keys.bytes-per-key", keys == 0 ? 0 : net / keys);
-        number(reply, "dataset.bytes", usage.data());
+        reply.field("overhead.total", usage.overhead());
+        reply.field("keys.count", keys);
+        reply.field("keys.bytes-per-key", keys == 0 ? 0 : net / keys);
+        reply.field("dataset.bytes", usage.data());
         ratio(reply, "dataset.percentage", net <= 0 ? 0 : 100.0 * usage.data() / net);
         ratio(reply, "peak.percentage", 100.0 * used / memory.peakBytes());
         for (String name : new String[] {"allocated", "active", "resident"}) {
-            number(reply, "allocator." + name, used);
+            reply.field("allocator." + name, used);
         }
         for (String name : new String[] {"allocator-fragmentation", "allocator-rss", "rss-overhead"}) {
             ratio(reply, name + ".ratio", 1);
-            number(reply, name + ".bytes", 0);
+            reply.field(name + ".bytes", 0);
         }
         ratio(reply, "fragmentation", 1);
-        number(reply, "fragmentation.bytes", 0);
+        reply.field("fragmentation.bytes", 0);
         return reply.done();
-    }
-
-    private static void number(Reply reply, String name, long value) {
-        reply.bulk(name);
-        reply.integer(value);
     }
 
     private static void ratio(Reply reply, String name, double value) {

@@ -18,7 +18,6 @@ import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.core.UsedMemory;
 import io.clusterjar.engine.profile.AdminFeature;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The handlers of the administrative commands. */

@@ -35,8 +35,7 @@ final class SlowLogCommands {
             reply.integer(entry.id());
             reply.integer(entry.timeSeconds());
             reply.integer(entry.measurement());
-            reply.array(entry.args().size());
-            entry.args().forEach(reply::bulk);
+            reply.bulks(entry.args());
             reply.bulk(entry.client());
             reply.bulk(entry.name());
         }

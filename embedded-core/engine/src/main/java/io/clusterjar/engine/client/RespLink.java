@@ -176,7 +176,7 @@ public final class RespLink implements StreamHandler {
 
     private void cancelTimer() {
         Timers.cancel(connectTimer);
-            connectTimer = null;
+        connectTimer = null;
     }
 
     @Override

@@ -399,7 +399,6 @@ public final class ClusterAgent {
         return stateMachine;
     }
 
-
     /** Returns true while a {@code MIGRATE} is in progress. */
     public boolean isMigratingKeys() {
         return migrations.isRunning();

@@ -211,28 +211,20 @@ final class ClusterInfoCommands {
         int port = AdvertisedAddress.port(node, false, client);
         int tlsPort = AdvertisedAddress.port(node, true, client);
         reply.map(6 + (port != 0 ? 1 : 0) + (tlsPort != 0 ? 1 : 0) + (hostname ? 1 : 0) + zoneFields(node));
-        reply.bulk("id");
-        reply.bulk(node.id());
+        reply.field("id", node.id());
         if (port != 0) {
-            reply.bulk("port");
-            reply.integer(port);
+            reply.field("port", port);
         }
         if (tlsPort != 0) {
-            reply.bulk("tls-port");
-            reply.integer(tlsPort);
+            reply.field("tls-port", tlsPort);
         }
-        reply.bulk("ip");
-        reply.bulk(address.ip());
-        reply.bulk("endpoint");
-        reply.bulk(address.preferredText());
+        reply.field("ip", address.ip());
+        reply.field("endpoint", address.preferredText());
         if (hostname) {
-            reply.bulk("hostname");
-            reply.bulk(address.hostname());
+            reply.field("hostname", address.hostname());
         }
-        reply.bulk("role");
-        reply.bulk(node.isReplica() ? "replica" : "master");
-        reply.bulk("replication-offset");
-        reply.integer(offset(node));
+        reply.field("role", node.isReplica() ? "replica" : "master");
+        reply.field("replication-offset", offset(node));
         reply.bulk("health");
         String health = node.isFailed() ? "fail" : node.isReplica() && offset(node) == 0 ? "loading" : "online";
         return appendZone(node, reply.bulk(health));
@@ -283,16 +275,11 @@ final class ClusterInfoCommands {
             BusLink link = links.get(i);
             long queuedBytes = link.queuedBytes();
             reply.map(6);
-            reply.bulk("direction");
-            reply.bulk(link.inbound() ? "from" : "to");
-            reply.bulk("node");
-            reply.bulk(ids.get(i));
-            reply.bulk("create-time");
-            reply.integer(link.createdMs());
-            reply.bulk("events");
-            reply.bulk(queuedBytes > 0 ? "rw" : "r");
-            reply.bulk("send-buffer-allocated");
-            reply.integer(EMPTY_QUEUE_BYTES + queuedBytes);
+            reply.field("direction", link.inbound() ? "from" : "to");
+            reply.field("node", ids.get(i));
+            reply.field("create-time", link.createdMs());
+            reply.field("events", queuedBytes > 0 ? "rw" : "r");
+            reply.field("send-buffer-allocated", EMPTY_QUEUE_BYTES + queuedBytes);
             reply.bulk("send-buffer-used");
             outcome = reply.integer(EMPTY_QUEUE_BYTES + queuedBytes);
         }

@@ -122,11 +122,7 @@ final class ClusterScan {
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(cursor);
-        reply.array(keys.size());
-        for (byte[] key : keys) {
-            reply.bulk(key);
-        }
-        return reply.done();
+        return reply.bulks(keys);
     }
 
     private String cursorOf(int slot) {

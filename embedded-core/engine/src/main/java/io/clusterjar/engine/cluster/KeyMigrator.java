@@ -260,7 +260,7 @@ public final class KeyMigrator {
 
     private void cancelTimeout() {
         Timers.cancel(deadline);
-            deadline = null;
+        deadline = null;
     }
 
     private void drop(MigrationSocket socket) {

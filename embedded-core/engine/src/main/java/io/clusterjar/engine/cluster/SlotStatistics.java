@@ -100,8 +100,6 @@ final class SlotStatistics implements Redirects, CallListener {
         }
     }
 
-
-
     @Override
     public void onBlocked(Connection blocked, Command blocking, Args args) {
         if (blocked == client) {

@@ -132,7 +132,6 @@ public final class KeyFinder {
         return flags[i];
     }
 
-
     private void range(Args args, int first, int last, int step, int limit, int keyFlags) {
         int end;
         if (last >= 0) {

@@ -4,6 +4,7 @@ import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Numbers;
+import java.util.Collection;
 
 /**
  * Writes the reply to a command. Each method returns the {@link CallOutcome} for the handler to return; a multi-part
@@ -112,6 +113,42 @@ public final class Reply {
 
     public CallOutcome set(long count) {
         out.set(count);
+        return CallOutcome.REPLIED;
+    }
+
+    /** Writes a map entry. */
+    public void field(String name, long value) {
+        out.bulk(name);
+        out.integer(value);
+    }
+
+    /** Writes a map entry with a Latin-1 value. */
+    public void field(String name, String value) {
+        out.bulk(name);
+        out.bulk(value);
+    }
+
+    /** Writes a map entry with a binary value. */
+    public void field(String name, byte[] value) {
+        out.bulk(name);
+        out.bulk(value);
+    }
+
+    /** Writes an array of bulk strings. */
+    public CallOutcome bulks(Collection<byte[]> values) {
+        out.array(values.size());
+        for (byte[] value : values) {
+            out.bulk(value);
+        }
+        return CallOutcome.REPLIED;
+    }
+
+    /** Writes an array of Latin-1 bulk strings. */
+    public CallOutcome texts(Collection<String> values) {
+        out.array(values.size());
+        for (String value : values) {
+            out.bulk(value);
+        }
         return CallOutcome.REPLIED;
     }
 

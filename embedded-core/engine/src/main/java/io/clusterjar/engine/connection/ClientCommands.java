@@ -1,12 +1,12 @@
 package io.clusterjar.engine.connection;
 
-import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Help;
+import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Timeouts;
 import io.clusterjar.engine.config.ConfigKey;
@@ -250,7 +250,7 @@ public final class ClientCommands implements CommandGroup {
         return call.reply().ok();
     }
 
-static boolean isOn(Args args) {
-return Keywords.isFirst(args, 2, "on", "off");
-}
+    static boolean isOn(Args args) {
+        return Keywords.isFirst(args, 2, "on", "off");
+    }
 }

@@ -172,25 +172,18 @@ public final class ConnectionCommands implements CommandGroup {
         boolean hasRole = env.mode() != ServerMode.SENTINEL;
         String zone = call.config().text(ConfigKey.AVAILABILITY_ZONE);
         reply.map((hasRole ? 7 : 6) + (zone.isEmpty() ? 0 : 1));
-        reply.bulk("server");
-        reply.bulk(ServerIdentity.name(call.config()));
-        reply.bulk("version");
-        reply.bulk(ServerIdentity.version(call.config()));
-        reply.bulk("proto");
-        reply.integer(client.protocolVersion());
-        reply.bulk("id");
-        reply.integer(client.id());
-        reply.bulk("mode");
-        reply.bulk(env.mode().toString());
+        reply.field("server", ServerIdentity.name(call.config()));
+        reply.field("version", ServerIdentity.version(call.config()));
+        reply.field("proto", client.protocolVersion());
+        reply.field("id", client.id());
+        reply.field("mode", env.mode().toString());
         if (hasRole) {
-            reply.bulk("role");
-            reply.bulk(role.isReplica() ? "replica" : "master");
+            reply.field("role", role.isReplica() ? "replica" : "master");
         }
         reply.bulk("modules");
         ServerIdentity.writeModules(reply, call.profile());
         if (!zone.isEmpty()) {
-            reply.bulk("availability_zone");
-            reply.bulk(Bytes.utf8(zone));
+            reply.field("availability_zone", Bytes.utf8(zone));
         }
         return reply.done();
     }

@@ -43,12 +43,9 @@ public final class ServerIdentity {
         }
         reply.array(1);
         reply.map(4);
-        reply.bulk("name");
-        reply.bulk("lua");
-        reply.bulk("ver");
-        reply.integer(1);
-        reply.bulk("path");
-        reply.bulk("lua");
+        reply.field("name", "lua");
+        reply.field("ver", 1);
+        reply.field("path", "lua");
         reply.bulk("args");
         return reply.array(0);
     }

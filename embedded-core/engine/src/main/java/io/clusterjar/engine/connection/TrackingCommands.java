@@ -133,11 +133,9 @@ final class TrackingCommands {
         reply.bulk("flags");
         reply.set(flags.size());
         flags.forEach(reply::bulk);
-        reply.bulk("redirect");
-        reply.integer(state.on ? state.redirect : -1);
+        reply.field("redirect", state.on ? state.redirect : -1);
         reply.bulk("prefixes");
-        reply.array(state.prefixes.size());
-        state.prefixes.forEach(reply::bulk);
+        reply.texts(state.prefixes);
         return reply.done();
     }
 

@@ -549,6 +549,6 @@ public final class BlockedClients implements KeyListener {
 
     void close() {
         Timers.cancel(timer);
-            timer = null;
+        timer = null;
     }
 }

@@ -125,7 +125,6 @@ public final class CommandTable {
         return command.child(args.buffer(), args.offset(1), args.length(1));
     }
 
-
     /**
      * Applies {@code rename-command} directives. No command may be registered afterwards.
      *
@@ -133,8 +132,8 @@ public final class CommandTable {
      *     of an imported directive
      */
     public void rename(ServerConfig config) {
-List<CommandRename> renamings = config.commandRenames();
-List<String> locations = config.imported().origins().renames();
+        List<CommandRename> renamings = config.commandRenames();
+        List<String> locations = config.imported().origins().renames();
         if (renamings.isEmpty()) {
             return;
         }

@@ -78,7 +78,7 @@ final class Cron implements Skippable, Runnable {
 
     void stop() {
         Timers.cancel(timer);
-            timer = null;
+        timer = null;
     }
 
     private void scheduleNext() {

@@ -210,6 +210,6 @@ final class LargeReplyScheduler {
 
     void close() {
         Timers.cancel(timer);
-            timer = null;
+        timer = null;
     }
 }

@@ -94,7 +94,7 @@ public final class Pauses {
     /** Cancels the expiry timer. */
     void stop() {
         Timers.cancel(timer);
-            timer = null;
+        timer = null;
     }
 
     /** Returns true if no pause is scheduled, without reading the clock. */

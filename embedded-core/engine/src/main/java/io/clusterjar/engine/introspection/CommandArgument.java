@@ -103,8 +103,7 @@ final class CommandArgument {
             text(reply, "display_text", displayText);
         }
         if (keySpec >= 0) {
-            reply.bulk("key_spec_index");
-            reply.integer(keySpec);
+            reply.field("key_spec_index", keySpec);
         }
         text(reply, "token", token);
         text(reply, "since", since);

@@ -98,10 +98,7 @@ public final class CommandCommands implements CommandGroup {
         for (Command command : commandTable.commands()) {
             collect(names, command, filter);
         }
-        Reply reply = call.reply();
-        reply.array(names.size());
-        names.forEach(reply::bulk);
-        return reply.done();
+        return call.reply().texts(names);
     }
 
     private static void collect(List<String> names, Command command, Predicate<Command> filter) {

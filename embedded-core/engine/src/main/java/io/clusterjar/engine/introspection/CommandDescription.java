@@ -113,8 +113,7 @@ public final class CommandDescription {
         KeySpec spec = declared.reported();
         reply.map(note == null ? 3 : 4);
         if (note != null) {
-            reply.bulk("notes");
-            reply.bulk(note);
+            reply.field("notes", note);
         }
         reply.bulk("flags");
         keyFlags(spec.flags());
@@ -131,8 +130,7 @@ public final class CommandDescription {
             number("keystep", counted.step());
         } else if (spec instanceof KeySpec.Keyword keyword) {
             search("keyword", 2);
-            reply.bulk("keyword");
-            reply.bulk(keyword.keyword().toUpperCase(Locale.ROOT));
+            reply.field("keyword", keyword.keyword().toUpperCase(Locale.ROOT));
             number("startfrom", keyword.from());
             findRange(keyword.last(), keyword.step(), keyword.limit());
         } else {
@@ -157,8 +155,7 @@ public final class CommandDescription {
 
     private void search(String type, int pairs) {
         reply.map(2);
-        reply.bulk("type");
-        reply.bulk(type);
+        reply.field("type", type);
         reply.bulk("spec");
         reply.map(pairs);
     }

@@ -57,12 +57,10 @@ public final class NodeInspector {
         return new DryRun(access, commands);
     }
 
-
     /** Returns a hash of the data that {@link #digest} covers, for comparing nodes. It is faster to compute. */
     public String fingerprint() {
         return DatasetDigest.fingerprint(dataset.databases());
     }
-
 
     /**
      * Returns the number of stream bytes from completed iterations not yet passed to the replicas. Anything but 0 is a

@@ -297,6 +297,6 @@ final class Shutdown implements CommandGroup {
     /** Cancels the timer without replying to the waiting clients. */
     void stop() {
         Timers.cancel(check);
-            check = null;
+        check = null;
     }
 }

@@ -1,8 +1,8 @@
 package io.clusterjar.engine.protocol;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The arguments of one request, including the command name, as views on the receive buffer. Nothing is copied until a
@@ -156,7 +156,7 @@ public final class Args {
 
     /** Returns a copy that owns its bytes. */
     public Args detach() {
-return of(toArray());
+        return of(toArray());
     }
 
     public byte[][] toArray() {

@@ -1,7 +1,6 @@
 package io.clusterjar.engine.protocol;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**

@@ -172,7 +172,7 @@ public final class Upstream implements StreamHandler {
 
     private void stopTimer() {
         Timers.cancel(timeoutTimer);
-            timeoutTimer = null;
+        timeoutTimer = null;
     }
 
     @Override

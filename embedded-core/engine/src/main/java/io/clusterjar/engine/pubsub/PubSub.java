@@ -130,7 +130,6 @@ public final class PubSub implements Publisher, UsedMemory.ClientState {
 
     // ---- subscriptions
 
-
     /** Returns true if a message on {@code channel} would reach a local client that matches {@code filter}. */
     public boolean hasReceiver(String channel, Predicate<Connection> filter) {
         if (channels.getOrDefault(channel, Set.of()).stream().anyMatch(filter)) {

@@ -200,25 +200,21 @@ final class FunctionCommands {
 
     private void describe(FunctionLibrary library, boolean withCode, Reply reply) {
         reply.map(withCode ? 4 : 3);
-        reply.bulk("library_name");
-        reply.bulk(library.name());
-        reply.bulk("engine");
-        reply.bulk(ENGINE);
+        reply.field("library_name", library.name());
+        reply.field("engine", ENGINE);
         reply.bulk("functions");
         reply.array(library.functions().size());
         for (LibraryFunction function : library.functions()) {
             describe(function, reply);
         }
         if (withCode) {
-            reply.bulk("library_code");
-            reply.bulk(library.source());
+            reply.field("library_code", library.source());
         }
     }
 
     private void describe(LibraryFunction function, Reply reply) {
         reply.map(3);
-        reply.bulk("name");
-        reply.bulk(function.script().name());
+        reply.field("name", function.script().name());
         reply.bulk("description");
         if (function.description() == null) {
             reply.nullBulk();
@@ -256,8 +252,7 @@ final class FunctionCommands {
         reply.map(1);
         reply.bulk(ENGINE);
         reply.map(2);
-        reply.bulk("libraries_count");
-        reply.integer(libraries.count());
+        reply.field("libraries_count", libraries.count());
         reply.bulk("functions_count");
         return reply.integer(libraries.functionCount());
     }
@@ -265,14 +260,12 @@ final class FunctionCommands {
     private void describe(ScriptRun run, Call call) {
         Reply reply = call.reply();
         reply.map(3);
-        reply.bulk("name");
-        reply.bulk(run.script.name());
+        reply.field("name", run.script.name());
         reply.bulk("command");
         reply.array(run.request.count());
         for (int i = 0; i < run.request.count(); i++) {
             reply.bulk(run.request.copy(i));
         }
-        reply.bulk("duration_ms");
-        reply.integer((env.clock().monotonicNs() - run.startNs) / 1_000_000);
+        reply.field("duration_ms", (env.clock().monotonicNs() - run.startNs) / 1_000_000);
     }
 }

@@ -12,7 +12,6 @@ import io.clusterjar.engine.sentinel.monitor.SentinelOptions.GlobalOption;
 import io.clusterjar.engine.sentinel.monitor.SentinelTimings;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Glob;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

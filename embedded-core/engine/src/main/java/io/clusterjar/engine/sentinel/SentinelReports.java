@@ -125,10 +125,8 @@ final class SentinelReports {
         for (ScriptQueue.Job job : jobs) {
             reply.map(5);
             reply.bulk("argv");
-            reply.array(job.args().size());
-            job.args().forEach(reply::bulk);
-            reply.bulk("flags");
-            reply.bulk(job.isRunning() ? "running" : "scheduled");
+            reply.texts(job.args());
+            reply.field("flags", job.isRunning() ? "running" : "scheduled");
             reply.bulk("pid");
             reply.bulkInteger(job.pid());
             reply.bulk(job.isRunning() ? "run-time" : "run-delay");

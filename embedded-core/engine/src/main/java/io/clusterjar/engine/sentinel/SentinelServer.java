@@ -219,7 +219,7 @@ public final class SentinelServer implements CommandServer {
 
     private void stopTimer() {
         Timers.cancel(timer);
-            timer = null;
+        timer = null;
     }
 
     @Override

@@ -4,11 +4,7 @@ package io.clusterjar.engine.store;
 public final class CorruptEncodingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    
-
     public CorruptEncodingException(String reason, int offset) {
         super(reason + " at byte " + offset, null, false, false);
-        
     }
-
 }

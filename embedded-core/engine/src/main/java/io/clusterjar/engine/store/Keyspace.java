@@ -180,7 +180,6 @@ public final class Keyspace {
         snapshot = null;
     }
 
-
     /** Returns an empty keyspace with the same settings, for use with {@link #replaceWith}. */
     public Keyspace emptyCopy() {
         return new Keyspace(this);

@@ -193,7 +193,6 @@ public final class Listpack implements ListNode.Pack {
         return Arrays.copyOfRange(bytes, offset, offset + stringLength(position));
     }
 
-
     /** Returns true if the entry's string form equals the given bytes. */
     public boolean matches(int position, byte[] other, int offset, int length) {
         if (isInteger(position)) {
@@ -250,7 +249,6 @@ public final class Listpack implements ListNode.Pack {
         splice(FRONT, 0, source, offset, length);
         setCount(count + 1);
     }
-
 
     /** Inserts an entry before {@code position}, or at the end for {@link #NONE}, and returns its position. */
     public int insertBefore(int position, byte[] source, int offset, int length) {
@@ -313,7 +311,6 @@ public final class Listpack implements ListNode.Pack {
             delete(position, maxEntries);
         }
     }
-
 
     /** Releases unused capacity. */
     public void trim() {
@@ -417,5 +414,4 @@ public final class Listpack implements ListNode.Pack {
         Bytes.putIntLe(bytes, start, total);
         Bytes.putShortLe(bytes, start + 4, Math.min(count, COUNT_UNKNOWN));
     }
-
 }

@@ -81,7 +81,6 @@ public final class Bytes {
         return Arrays.compareUnsigned(a, aOffset, aOffset + aLength, b, bOffset, bOffset + bLength);
     }
 
-
     /** Returns the unsigned value of a byte, with ASCII letters converted to lower case. */
     public static int lower(byte value) {
         int b = value & 0xff;
@@ -97,7 +96,6 @@ public final class Bytes {
         }
         return new String(out);
     }
-
 
     /** Reads an unsigned little-endian 16-bit integer. */
     public static int shortLe(byte[] bytes, int offset) {

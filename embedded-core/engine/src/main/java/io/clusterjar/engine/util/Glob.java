@@ -51,7 +51,6 @@ public final class Glob {
                 .match(patternOffset, textOffset);
     }
 
-
     /** Matches without recursion. On a mismatch, retries the part after the latest star one byte later in the text. */
     private boolean match(int patternAt, int textAt) {
         if (textAt == textEnd) {

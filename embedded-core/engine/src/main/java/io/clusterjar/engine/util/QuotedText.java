@@ -4,7 +4,6 @@ package io.clusterjar.engine.util;
 public final class QuotedText {
     private QuotedText() {}
 
-
     public static String of(byte[] bytes) {
         StringBuilder quoted = new StringBuilder();
         append(quoted, bytes, 0, bytes.length);

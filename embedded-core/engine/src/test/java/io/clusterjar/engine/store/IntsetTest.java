@@ -1,10 +1,10 @@
 package io.clusterjar.engine.store;
 
-import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.util.Bytes;
+import java.util.HexFormat;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,8 @@ class IntsetTest {
             "0200000002000000050001ff",
             "08000000ffffffff"
         }) {
-            assertThatThrownBy(() -> Intset.wrap(HexFormat.of().parseHex(hex))).isInstanceOf(CorruptEncodingException.class);
+            assertThatThrownBy(() -> Intset.wrap(HexFormat.of().parseHex(hex)))
+                    .isInstanceOf(CorruptEncodingException.class);
         }
     }
 }

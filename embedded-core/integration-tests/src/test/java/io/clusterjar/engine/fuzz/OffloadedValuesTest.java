@@ -1,6 +1,5 @@
 package io.clusterjar.engine.fuzz;
 
-import io.clusterjar.engine.profile.RdbDialect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.command.bitmap.BitmapCommands;
@@ -15,6 +14,7 @@ import io.clusterjar.engine.command.zset.SortedSetCommands;
 import io.clusterjar.engine.core.EngineFixture;
 import io.clusterjar.engine.persistence.offheap.BlobValueStore;
 import io.clusterjar.engine.persistence.rdb.MemoryBlobStore;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.Keyspace;
@@ -46,7 +46,8 @@ class OffloadedValuesTest {
     private long maxOffloaded;
 
     OffloadedValuesTest() {
-        keys.useOffHeap(new BlobValueStore(new MemoryBlobStore(), () -> EncodingLimits.DEFAULT, RdbDialect.REDIS_7_2), 0);
+        keys.useOffHeap(
+                new BlobValueStore(new MemoryBlobStore(), () -> EncodingLimits.DEFAULT, RdbDialect.REDIS_7_2), 0);
     }
 
     private void execute(byte[][] args) {

@@ -1,9 +1,9 @@
 package io.clusterjar.lua.library;
 
-import io.clusterjar.lua.value.NumberReader;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaPointer;
 import io.clusterjar.lua.value.LuaString;
+import io.clusterjar.lua.value.NumberReader;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON tokeniser. A NUL byte ends the input. */

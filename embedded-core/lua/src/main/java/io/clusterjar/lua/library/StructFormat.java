@@ -95,7 +95,6 @@ final class StructFormat {
         return (int) number;
     }
 
-
     /** Returns the padding before a value at {@code position}. As in Redis, the formula assumes a power-of-two size. */
     int padding(long position) {
         if (size == 0 || option == 'c') {

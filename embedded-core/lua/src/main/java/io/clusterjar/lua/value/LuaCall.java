@@ -179,7 +179,6 @@ public abstract class LuaCall {
         throw typeError(index, "number");
     }
 
-
     /** Returns a number argument, cast to {@code long} as in C. */
     public final long integer(int index) {
         return LuaNumbers.toLong(number(index));

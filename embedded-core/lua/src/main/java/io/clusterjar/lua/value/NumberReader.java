@@ -23,7 +23,7 @@ public final class NumberReader {
     private int end;
     private double value;
 
-public NumberReader() {}
+    public NumberReader() {}
 
     /**
      * Parses a whole text, or returns null. As in Lua, the text ends at its first NUL, and only white space may surround
@@ -139,15 +139,15 @@ public NumberReader() {}
 
     private boolean readHexadecimal(int start) {
         int at = start + 2;
-int digits = 0;
-long integer = 0;
+        int digits = 0;
+        long integer = 0;
         boolean hasPoint = false;
         while (hexadecimal(charAt(at)) >= 0 || charAt(at) == '.' && !hasPoint) {
             if (charAt(at) == '.') {
                 hasPoint = true;
             } else {
                 digits++;
-integer = integer << 4 | hexadecimal(charAt(at));
+                integer = integer << 4 | hexadecimal(charAt(at));
             }
             at++;
         }
@@ -155,10 +155,10 @@ integer = integer << 4 | hexadecimal(charAt(at));
             return false;
         }
         end = skipExponent(at, 'p');
-if (end == at && !hasPoint && digits < 16) {
-value = integer;
-return true;
-}
+        if (end == at && !hasPoint && digits < 16) {
+            value = integer;
+            return true;
+        }
         String number = Latin1.text(text, start, end - start);
         value = Double.parseDouble(end == at ? number + "p0" : number);
         return true;

@@ -69,7 +69,8 @@ class TableLibraryLikeLuaTest {
             JavaFunction less = pair -> {
                 seen.set(++count[0], orNil(pair.get(1)));
                 seen.set(++count[0], orNil(pair.get(2)));
-                pair.returns((Object) (order.applyAsDouble(pair.has(1) ? pair.number(1) : 3, pair.has(2) ? pair.number(2) : 3) > 0));
+                pair.returns((Object)
+                        (order.applyAsDouble(pair.has(1) ? pair.number(1) : 3, pair.has(2) ? pair.number(2) : 3) > 0));
             };
             Object message = caught(() -> call.invoke(library.get("sort"), table, less));
             call.returns(message, slots(table, length), seen);

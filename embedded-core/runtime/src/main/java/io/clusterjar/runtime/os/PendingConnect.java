@@ -1,8 +1,8 @@
 package io.clusterjar.runtime.os;
 
-import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
+import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.runtime.tcp.Poller;
 import io.clusterjar.runtime.tcp.TcpConnection;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;

@@ -23,7 +23,6 @@ public final class Signal {
         }
     }
 
-
     /** Waits for the signal and resets it. Returns false on timeout. */
     public boolean await(Duration max) {
         return await(threads.untilNs(max));

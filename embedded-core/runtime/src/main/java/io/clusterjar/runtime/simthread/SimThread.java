@@ -1,7 +1,7 @@
 package io.clusterjar.runtime.simthread;
 
-import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
 import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.time.Duration;

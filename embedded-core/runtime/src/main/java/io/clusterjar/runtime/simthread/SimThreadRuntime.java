@@ -38,6 +38,5 @@ public interface SimThreadRuntime {
         Net net();
 
         Timers timers();
-
     }
 }

@@ -52,7 +52,6 @@ public final class VirtualClient {
         return process().net().connect(Listener.ofClients(to), handler);
     }
 
-
     /** Returns an unconnected {@link VirtualSocket} for blocking code. */
     public Socket socket() {
         return VirtualSocket.of(this);

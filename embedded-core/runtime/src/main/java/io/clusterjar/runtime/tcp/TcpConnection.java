@@ -163,11 +163,9 @@ public final class TcpConnection implements Poller.ChannelHandler {
         return held == null ? -1 : held.sinceEndNs();
     }
 
-
     public InetSocketAddress local() throws IOException {
         return (InetSocketAddress) channel.getLocalAddress();
     }
-
 
     /** Queues a copy of the bytes until {@link #flush}. */
     public void write(byte[] bytes, int offset, int length) {

@@ -83,11 +83,11 @@ public final class LivenessTimer {
 
     private void cancelKeepAlive() {
         Timers.cancel(probes);
-            probes = null;
+        probes = null;
     }
 
     private void cancelRetransmission() {
         Timers.cancel(retransmissions);
-            retransmissions = null;
+        retransmissions = null;
     }
 }

@@ -1,8 +1,8 @@
 package io.clusterjar.runtime.virtualnet;
 
-import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.port.net.LinkCut;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.util.Fifo;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
@@ -327,7 +327,7 @@ public final class Pipe extends LinkWatcher {
     /** Delivers all segments that are due. */
     private void deliverDue() {
         Timers.cancel(deadline);
-            deadline = null;
+        deadline = null;
         while (!isIdle()) {
             long nowNs = loop.nowNs();
             LinkCut cut = conditions == null ? null : conditions.cut(nowNs);
@@ -488,7 +488,7 @@ public final class Pipe extends LinkWatcher {
         lastDueNs = Long.MIN_VALUE;
         retransmitAtNs = Long.MIN_VALUE;
         Timers.cancel(deadline);
-            deadline = null;
+        deadline = null;
     }
 
     /** Discards black-holed data when the sender resets the stream. It is not retransmitted, even after healing. */

@@ -1,11 +1,11 @@
 package io.clusterjar.runtime.virtualnet;
 
-import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.net.StreamHandler;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
 import java.lang.System.Logger;
@@ -395,7 +395,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
 
     private void cancelConnectDeadline() {
         Timers.cancel(connectDeadline);
-            connectDeadline = null;
+        connectDeadline = null;
     }
 
     private void send(Segment segment) {

@@ -1,9 +1,9 @@
 package io.clusterjar.engine.command.bitmap;
 
-import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
@@ -89,7 +89,6 @@ final class BitReads {
         }
         return call.reply().integer(found);
     }
-
 
     /** The half-open bit range {@code [from, end)}. */
     private record Range(long from, long end) {

@@ -4,7 +4,6 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.command.MemoryBudget;
-import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.MemoryUsage;
@@ -85,10 +84,7 @@ final class KeyCommands {
             }
             return true;
         });
-        Reply reply = call.reply();
-        reply.array(found.size());
-        found.forEach(reply::bulk);
-        return reply.done();
+        return call.reply().bulks(found);
     }
 
     static CallOutcome randomKey(Call call, VisibleKeys visible) {

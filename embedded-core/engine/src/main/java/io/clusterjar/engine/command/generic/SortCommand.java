@@ -213,9 +213,7 @@ final class SortCommand {
     private static CallOutcome reply(Call call, SortOptions options, List<byte[]> elements) {
         Reply reply = call.reply();
         if (options.gets.isEmpty()) {
-            reply.array(elements.size());
-            elements.forEach(reply::bulk);
-            return reply.done();
+            return reply.bulks(elements);
         }
         reply.array((long) elements.size() * options.gets.size());
         for (byte[] element : elements) {

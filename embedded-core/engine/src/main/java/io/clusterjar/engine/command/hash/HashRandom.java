@@ -1,11 +1,10 @@
 package io.clusterjar.engine.command.hash;
 
-import io.clusterjar.engine.command.RandomSamples;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.MemoryBudget;
-import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.command.RandomSamples;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.protocol.Args;

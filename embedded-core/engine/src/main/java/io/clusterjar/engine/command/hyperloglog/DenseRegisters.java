@@ -17,7 +17,6 @@ final class DenseRegisters {
 
     private DenseRegisters() {}
 
-
     /** Raises a register to {@code value}. Returns true if it was lower. */
     static boolean raise(byte[] bytes, int index, int value) {
         int shift = index * 6 & 7;

@@ -1,9 +1,9 @@
 package io.clusterjar.engine.command.list;
 
-import io.clusterjar.engine.command.MultiPopOptions;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.MultiPopOptions;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.command.Timeouts;

@@ -1,10 +1,9 @@
 package io.clusterjar.engine.command.list;
 
-import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.command.Call;
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.Encodings;
 import io.clusterjar.engine.command.KeyEvent;
+import io.clusterjar.engine.command.Keywords;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.ListValue;
 import io.clusterjar.engine.util.Bytes;
@@ -42,6 +41,6 @@ final class ListSupport {
 
     /** Parses {@code LEFT} (true) or {@code RIGHT} (false). */
     static boolean isLeft(Args args, int argIndex) {
-return Keywords.isFirst(args, argIndex, "left", "right");
-}
+        return Keywords.isFirst(args, argIndex, "left", "right");
+    }
 }

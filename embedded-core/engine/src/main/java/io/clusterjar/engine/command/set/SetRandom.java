@@ -1,6 +1,5 @@
 package io.clusterjar.engine.command.set;
 
-import io.clusterjar.engine.command.RandomSamples;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -8,6 +7,7 @@ import io.clusterjar.engine.command.Encodings;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.command.MemoryBudget;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.command.RandomSamples;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.port.time.RandomSource;
@@ -125,9 +125,7 @@ final class SetRandom {
             return reply.done();
         }
         Collection<byte[]> selected = distinct(call, set, count);
-        reply.array(selected.size());
-        selected.forEach(reply::bulk);
-        return reply.done();
+        return reply.bulks(selected);
     }
 
     /**

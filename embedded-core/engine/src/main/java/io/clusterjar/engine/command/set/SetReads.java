@@ -71,8 +71,6 @@ final class SetReads {
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(Long.toUnsignedString(next));
-        reply.array(found.size());
-        found.forEach(reply::bulk);
-        return reply.done();
+        return reply.bulks(found);
     }
 }

@@ -46,11 +46,10 @@ final class StreamInfo {
         for (StreamConsumer consumer : group.consumers()) {
             boolean active = consumer.activeAtMs() != StreamConsumer.NEVER;
             reply.map(4);
-            reply.bulk("name");
-            reply.bulk(consumer.name());
-            field(reply, "pending", consumer.pending().size());
-            field(reply, "idle", Math.max(0, call.nowMs() - consumer.seenAtMs()));
-            field(reply, "inactive", active ? call.nowMs() - consumer.activeAtMs() : StreamConsumer.NEVER);
+            reply.field("name", consumer.name());
+            reply.field("pending", consumer.pending().size());
+            reply.field("idle", Math.max(0, call.nowMs() - consumer.seenAtMs()));
+            reply.field("inactive", active ? call.nowMs() - consumer.activeAtMs() : StreamConsumer.NEVER);
         }
         return reply.done();
     }
@@ -62,10 +61,9 @@ final class StreamInfo {
         for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
             StreamGroup group = entry.getValue();
             reply.map(6);
-            reply.bulk("name");
-            reply.bulk(entry.getKey());
-            field(reply, "consumers", group.consumers().size());
-            field(reply, "pending", group.pending().size());
+            reply.field("name", entry.getKey());
+            reply.field("consumers", group.consumers().size());
+            reply.field("pending", group.pending().size());
             writeProgress(call, stream, group);
         }
         return reply.done();
@@ -100,28 +98,28 @@ final class StreamInfo {
         Reply reply = call.reply();
         boolean withProducers = call.has(StreamFeature.IDEMPOTENT_PRODUCERS);
         reply.map(COMMON_FIELDS + (withProducers ? PRODUCER_FIELDS : 0) + moreFields);
-        field(reply, "length", stream.length());
-        field(reply, "radix-tree-keys", stream.nodeCount());
-        field(reply, "radix-tree-nodes", stream.radixTreeNodes());
+        reply.field("length", stream.length());
+        reply.field("radix-tree-keys", stream.nodeCount());
+        reply.field("radix-tree-nodes", stream.radixTreeNodes());
         field(reply, "last-generated-id", stream.lastId());
         field(reply, "max-deleted-entry-id", stream.maxDeletedId());
-        field(reply, "entries-added", stream.entriesAdded());
+        reply.field("entries-added", stream.entriesAdded());
         field(reply, "recorded-first-entry-id", stream.firstId());
         if (withProducers) {
             StreamProducers producers = stream.producers();
-            field(reply, "idmp-duration", producers.durationSeconds());
-            field(reply, "idmp-maxsize", producers.maxSize());
-            field(reply, "pids-tracked", producers.producerCount(call.nowMs()));
-            field(reply, "iids-tracked", producers.recordCount(call.nowMs()));
-            field(reply, "iids-added", producers.added());
-            field(reply, "iids-duplicates", producers.duplicates());
+            reply.field("idmp-duration", producers.durationSeconds());
+            reply.field("idmp-maxsize", producers.maxSize());
+            reply.field("pids-tracked", producers.producerCount(call.nowMs()));
+            reply.field("iids-tracked", producers.recordCount(call.nowMs()));
+            reply.field("iids-added", producers.added());
+            reply.field("iids-duplicates", producers.duplicates());
         }
     }
 
     private static CallOutcome summary(Call call, StreamValue stream) {
         Reply reply = call.reply();
         writeCounters(call, stream, 3);
-        field(reply, "groups", stream.groups().size());
+        reply.field("groups", stream.groups().size());
         writeEdgeEntry(reply, "first-entry", stream.cursor(StreamId.MIN, StreamId.MAX, false));
         writeEdgeEntry(reply, "last-entry", stream.cursor(StreamId.MIN, StreamId.MAX, true));
         return reply.done();
@@ -147,23 +145,21 @@ final class StreamInfo {
         for (Map.Entry<byte[], StreamGroup> entry : stream.groups().entrySet()) {
             StreamGroup group = entry.getValue();
             reply.map(withReleased ? 8 : 7);
-            reply.bulk("name");
-            reply.bulk(entry.getKey());
+            reply.field("name", entry.getKey());
             writeProgress(call, stream, group);
-            field(reply, "pel-count", group.pending().size());
+            reply.field("pel-count", group.pending().size());
             if (withReleased) {
-                field(reply, "nacked-count", group.releasedCount());
+                reply.field("nacked-count", group.releasedCount());
             }
             pending(reply, group.pending(), count, true);
             reply.bulk("consumers");
             reply.array(group.consumers().size());
             for (StreamConsumer consumer : group.consumers()) {
                 reply.map(5);
-                reply.bulk("name");
-                reply.bulk(consumer.name());
-                field(reply, "seen-time", consumer.seenAtMs());
-                field(reply, "active-time", consumer.activeAtMs());
-                field(reply, "pel-count", consumer.pending().size());
+                reply.field("name", consumer.name());
+                reply.field("seen-time", consumer.seenAtMs());
+                reply.field("active-time", consumer.activeAtMs());
+                reply.field("pel-count", consumer.pending().size());
                 pending(reply, consumer.pending(), count, false);
             }
         }
@@ -187,11 +183,6 @@ final class StreamInfo {
             reply.integer(entry.getValue().deliveredAtMs());
             reply.integer(entry.getValue().count());
         }
-    }
-
-    private static void field(Reply reply, String name, long value) {
-        reply.bulk(name);
-        reply.integer(value);
     }
 
     private static void field(Reply reply, String name, StreamId id) {

@@ -1,10 +1,10 @@
 package io.clusterjar.engine.command.zset;
 
-import io.clusterjar.engine.command.MultiPopOptions;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
+import io.clusterjar.engine.command.MultiPopOptions;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.command.Timeouts;

@@ -255,7 +255,7 @@ final class AofWriter implements ConfigListener {
         Disk.Appender open = file;
         file = null;
         Timers.cancel(wakeTimer);
-            wakeTimer = null;
+        wakeTimer = null;
         if (open != null) {
             open.close();
         }

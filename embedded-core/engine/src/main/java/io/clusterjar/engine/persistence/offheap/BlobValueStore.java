@@ -46,7 +46,6 @@ public final class BlobValueStore implements OffHeapStore {
 
     private long size;
 
-
     /** Creates a store that writes {@code dialect}, and reads the types of that dialect. */
     public BlobValueStore(BlobStore blobs, Supplier<EncodingLimits> limits, RdbDialect dialect) {
         this.dialect = dialect;
@@ -149,7 +148,6 @@ public final class BlobValueStore implements OffHeapStore {
     public long chunkCount() {
         return blobs.count();
     }
-
 
     /** Also compares with a re-encoded copy, because loading a table changes its iteration order. */
     @Override

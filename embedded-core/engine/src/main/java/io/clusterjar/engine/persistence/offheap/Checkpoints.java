@@ -414,7 +414,7 @@ public final class Checkpoints {
     /** Stops without writing a checkpoint. */
     public void stop() {
         Timers.cancel(checkTimer);
-            checkTimer = null;
+        checkTimer = null;
         if (background != null) {
             background.close(); // otherwise Windows cannot rename or delete the temporary file
             background = null;

@@ -200,12 +200,13 @@ public final class SnapshotWriter {
     /** Aborts the current snapshot, if any, without notifying its listener. */
     public void cancel() {
         Timers.cancel(nextStep);
-        Timers.cancel(snapshot);
+        if (snapshot != null) {
+            snapshot.cancel();
+        }
         if (task != null) {
             reset();
         }
     }
-
 
     public long keysWritten() {
         return snapshot == null ? 0 : snapshot.keysWritten();

@@ -37,7 +37,6 @@ public interface BlobStore extends AutoCloseable {
 
     long count();
 
-
     /** Flushes the store to disk and closes it. Idempotent. */
     @Override
     void close();

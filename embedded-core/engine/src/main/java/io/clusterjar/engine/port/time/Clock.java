@@ -29,5 +29,4 @@ public interface Clock {
     default Clock heartbeat() {
         return this;
     }
-
 }

@@ -178,7 +178,7 @@ final class PoolServer {
     void close() {
         closed = true;
         Timers.cancel(probe);
-            probe = null;
+        probe = null;
         for (PoolConnection connection : shared) {
             if (connection != null) {
                 connection.close();

@@ -107,7 +107,6 @@ public final class MonitoredMaster extends MonitoredServer {
         return configEpoch;
     }
 
-
     /** Returns the address for clients. During a failover, this is the new master as soon as it has been promoted. */
     public InstanceAddress currentAddress() {
         KnownReplica next = promoted;

@@ -38,7 +38,6 @@ public final class SentinelTimings {
             this.defaultMs = defaultMs;
         }
 
-
         /** Returns the setting with this label, ignoring case, or null. */
         public static @Nullable Timing of(String label) {
             for (Timing name : values()) {

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.persistence.offheap;
 
-import io.clusterjar.engine.profile.RdbDialect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.clusterjar.engine.persistence.rdb.MemoryBlobStore;
 import io.clusterjar.engine.port.disk.BlobStore;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.CheckpointReader;
 import io.clusterjar.engine.store.CheckpointWriter;
 import io.clusterjar.engine.store.CorruptCheckpointException;
@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class BlobValueStoreTest {
     private final MemoryBlobStore blobs = new MemoryBlobStore();
-    private final BlobValueStore offHeap = new BlobValueStore(blobs, () -> EncodingLimits.DEFAULT, RdbDialect.REDIS_7_2);
+    private final BlobValueStore offHeap =
+            new BlobValueStore(blobs, () -> EncodingLimits.DEFAULT, RdbDialect.REDIS_7_2);
     private final SplittableRandom random = new SplittableRandom(5);
 
     private Keyspace offHeapKeyspace(long heapBytes) {

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.persistence.rdb;
 
-import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import io.clusterjar.engine.store.SortedSetValue;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

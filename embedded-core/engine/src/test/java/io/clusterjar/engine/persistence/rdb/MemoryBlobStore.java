@@ -81,7 +81,6 @@ public final class MemoryBlobStore implements BlobStore {
         return chunks.size();
     }
 
-
     @Override
     public void close() {
         open = false;
