@@ -1,12 +1,12 @@
 package io.clusterjar.runtime;
 
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Fifo;
 import io.clusterjar.runtime.tcp.Poller;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
 import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +28,6 @@ final class EventLoop implements NetworkLoop {
     private static final int MAX_TIMERS_PER_ITERATION = 8;
 
     private static final int MIN_TRACED_IN_STRIPES = 256;
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle NOW_NS = VarHandles.find(MethodHandles.lookup(), "nowNs", long.class);
     private static final VarHandle DUE_NS = VarHandles.find(MethodHandles.lookup(), "dueNs", long.class);
 
@@ -200,15 +199,15 @@ final class EventLoop implements NetworkLoop {
             long c = hash >>> 1;
             long d = hash << 1;
             for (; at + 4 * Long.BYTES <= lengthBytes; at += 4 * Long.BYTES) {
-                a = mix(a, (long) LONGS.get(bytes, at));
-                b = mix(b, (long) LONGS.get(bytes, at + Long.BYTES));
-                c = mix(c, (long) LONGS.get(bytes, at + 2 * Long.BYTES));
-                d = mix(d, (long) LONGS.get(bytes, at + 3 * Long.BYTES));
+                a = mix(a, Bytes.longLe(bytes, at));
+                b = mix(b, Bytes.longLe(bytes, at + Long.BYTES));
+                c = mix(c, Bytes.longLe(bytes, at + 2 * Long.BYTES));
+                d = mix(d, Bytes.longLe(bytes, at + 3 * Long.BYTES));
             }
             hash = mix(mix(mix(a, b), c), d);
         }
         for (; at + Long.BYTES <= lengthBytes; at += Long.BYTES) {
-            hash = mix(hash, (long) LONGS.get(bytes, at));
+            hash = mix(hash, Bytes.longLe(bytes, at));
         }
         for (; at < lengthBytes; at++) {
             hash = mix(hash, bytes[at]);

@@ -286,7 +286,7 @@ public final class ExternalServers {
             }
         });
         required.users().forEach(user -> {
-            String[] args = Bytes.fromUtf8(Bytes.latin1(user)).split(" +", 2);
+            String[] args = Bytes.fromByteString(user).split(" +", 2);
             controller.defineUser(args[0], args.length > 1 ? args[1] : "");
         });
     }

@@ -167,7 +167,7 @@ final class ManagedProcess {
                 "port " + clientPort,
                 "bind " + HOST,
                 "protected-mode no",
-                "dir \"" + Bytes.text(Bytes.utf8(directory.toString())).replaceAll("[\\\\\"]", "\\\\$0") + "\"",
+                "dir \"" + Bytes.toByteString(directory.toString()).replaceAll("[\\\\\"]", "\\\\$0") + "\"",
                 "logfile \"\"",
                 "daemonize no"));
         lines.addAll(extra.lines(clientPort, busPort));

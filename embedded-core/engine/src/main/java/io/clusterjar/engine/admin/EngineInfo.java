@@ -140,16 +140,16 @@ final class EngineInfo {
         }
         out.add("lru_clock", env.clock().nowMs() / 1000 & LRU_CLOCK_MASK).add("executable", "clusterjar");
         String file = config.filePath();
-        out.add("config_file", file == null ? "" : Bytes.text(Bytes.utf8(file))).add("io_threads_active", 0);
+        out.add("config_file", file == null ? "" : Bytes.toByteString(file)).add("io_threads_active", 0);
         if (valkey) {
-            out.add("availability_zone", Bytes.text(Bytes.utf8(config.text(ConfigKey.AVAILABILITY_ZONE))));
+            out.add("availability_zone", Bytes.toByteString(config.text(ConfigKey.AVAILABILITY_ZONE)));
         }
         if (plain && !config.text(ConfigKey.BIND).isEmpty()) {
             out.add("listener0", listener("tcp", ConfigKey.PORT));
         }
         String socket = config.path(ConfigKey.UNIXSOCKET);
         if (!socket.isEmpty()) {
-            out.add("listener1", "name=unix,bind=" + Bytes.text(Bytes.utf8(socket)));
+            out.add("listener1", "name=unix,bind=" + Bytes.toByteString(socket));
         }
         if (config.number(ConfigKey.TLS_PORT) != 0) {
             out.add("listener2", listener("tls", ConfigKey.TLS_PORT));

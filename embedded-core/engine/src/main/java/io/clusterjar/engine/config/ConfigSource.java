@@ -20,7 +20,7 @@ public final class ConfigSource {
     public static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private static final String BOM = "\uFEFF";
-    private static final String UTF_8_BOM = Bytes.text(Bytes.utf8(BOM));
+    private static final String UTF_8_BOM = Bytes.toByteString(BOM);
     private static final char DOS_END_OF_FILE = 0x1A;
 
     /** UTF-32 comes first because its little-endian byte order mark starts with that of UTF-16. */
@@ -54,7 +54,7 @@ public final class ConfigSource {
                     name + " exceeds the size limit for configuration files of " + MAX_BYTES + " bytes");
         }
         Charset wide = detectWideCharset(content);
-        String decoded = wide == null ? Bytes.text(content) : toByteString(decodeStrictly(name, content, wide));
+        String decoded = wide == null ? Bytes.text(content) : Bytes.toByteString(decodeStrictly(name, content, wide));
         ConfigSource source = new ConfigSource(name, decoded, wide);
         int nul = source.text.indexOf(0);
         if (nul >= 0) {
@@ -67,11 +67,6 @@ public final class ConfigSource {
     /** Decodes configuration that was passed as a Java string. */
     public static ConfigSource of(String name, String text) {
         return decode(name, Bytes.utf8(text));
-    }
-
-    /** Returns the UTF-8 bytes of {@code text} as a byte string. */
-    public static String toByteString(String text) {
-        return Bytes.text(Bytes.utf8(text));
     }
 
     /** Decodes a byte string as UTF-8, or as Latin-1 if it is not valid UTF-8. */
@@ -115,8 +110,8 @@ public final class ConfigSource {
         if (wideCharset == null) {
             return Bytes.latin1(content);
         }
-        String unicode = Bytes.fromUtf8(Bytes.latin1(content));
-        return toByteString(unicode).equals(content) ? unicode.getBytes(wideCharset) : Bytes.latin1(body);
+        String unicode = Bytes.fromByteString(content);
+        return Bytes.toByteString(unicode).equals(content) ? unicode.getBytes(wideCharset) : Bytes.latin1(body);
     }
 
     /** Detects a wide charset by its first character, which is a byte order mark or ASCII in all formats. */

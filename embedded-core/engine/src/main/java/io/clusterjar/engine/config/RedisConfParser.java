@@ -176,7 +176,7 @@ public final class RedisConfParser {
                 case "include" -> include(values);
                 case "rename-command" -> rename(line, values);
                 case "user" ->
-                    set(name, values.stream().map(RedisConfParser::quote).collect(Collectors.joining(" ")));
+                    set(name, values.stream().map(QuotedText::ifNeeded).collect(Collectors.joining(" ")));
                 default -> set(name, String.join(" ", values));
             }
         }
@@ -205,12 +205,6 @@ public final class RedisConfParser {
             throw new IllegalArgumentException("sentinel directive while not in sentinel mode");
         }
         sentinelLines.add(line);
-    }
-
-    /** Quotes an ACL rule that would otherwise not be a single argument, such as a password with a space. */
-    private static String quote(String word) {
-        boolean plain = !word.isEmpty() && word.chars().allMatch(c -> c > ' ' && c != '"' && c != '\'');
-        return plain ? word : QuotedText.of(Bytes.latin1(word));
     }
 
     private void set(String name, String value) {

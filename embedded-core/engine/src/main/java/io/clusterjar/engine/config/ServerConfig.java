@@ -247,7 +247,7 @@ public final class ServerConfig {
             return EventClasses.format(integer(key), parameters.choices(key), true);
         }
         String text = text(key);
-        return BINARY_VALUES.contains(key) ? decode(text) : text;
+        return BINARY_VALUES.contains(key) ? ConfigSource.readable(text) : text;
     }
 
     /** Returns a value as a byte string for the configuration file. */
@@ -365,7 +365,7 @@ public final class ServerConfig {
      * @throws IllegalArgumentException if the name is unknown or the value is invalid
      */
     public void set(String name, String value) {
-        setByteString(name, toByteString(value));
+        setByteString(name, Bytes.toByteString(value));
     }
 
     /** Like {@link #set(String, String)}, but takes a byte string. */
@@ -376,7 +376,7 @@ public final class ServerConfig {
         }
         if (name.equalsIgnoreCase(RENAME)) {
             List<CommandRename> more = new ArrayList<>(commandRenames);
-            decode(value)
+            ConfigSource.readable(value)
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
@@ -397,8 +397,8 @@ public final class ServerConfig {
         if (BINARY_VALUES.contains(key)) {
             return byteString;
         }
-        String text = decode(byteString);
-        if (!toByteString(text).equals(byteString) || text.equals(latin1Values.get(key))) {
+        String text = ConfigSource.readable(byteString);
+        if (!Bytes.toByteString(text).equals(byteString) || text.equals(latin1Values.get(key))) {
             Map<ConfigKey, String> changed = new EnumMap<>(ConfigKey.class);
             changed.putAll(latin1Values);
             changed.put(key, byteString);
@@ -408,15 +408,7 @@ public final class ServerConfig {
     }
 
     private String toBytes(ConfigKey key, String text) {
-        return text.equals(latin1Values.get(key)) ? text : toByteString(text);
-    }
-
-    private static String toByteString(String text) {
-        return Bytes.text(Bytes.utf8(text));
-    }
-
-    private static String decode(String byteString) {
-        return Bytes.readable(Bytes.latin1(byteString));
+        return text.equals(latin1Values.get(key)) ? text : Bytes.toByteString(text);
     }
 
     private void addUser(String line) {

@@ -58,7 +58,7 @@ final class SentinelCommands implements CommandGroup {
             case SENTINEL_CONFIG -> settings.config(call);
             case SENTINEL_DEBUG -> settings.debug(call);
             case SENTINEL_FAILOVER -> failOver(reply, args);
-            case SENTINEL_FLUSHCONFIG -> saveAndReply(reply);
+            case SENTINEL_FLUSHCONFIG -> settings.saveAndReply(reply);
             case SENTINEL_GET_MASTER_ADDR_BY_NAME, SENTINEL_GET_PRIMARY_ADDR_BY_NAME ->
                 replyAddress(call, server.stateMachine().master(args.text(2)));
             case SENTINEL_INFO_CACHE -> reports.infoCache(call);
@@ -205,13 +205,6 @@ final class SentinelCommands implements CommandGroup {
 
     // ---- administration
 
-    private CallOutcome saveAndReply(Reply reply) {
-        if (!server.save()) {
-            throw new CommandError("ERR Failed to save config file. Check server logs.");
-        }
-        return reply.ok();
-    }
-
     private CallOutcome failOver(Reply reply, Args args) {
         if (args.count() > 4) {
             throw new CommandError("ERR wrong number of arguments for 'sentinel|failover' command");
@@ -247,12 +240,12 @@ final class SentinelCommands implements CommandGroup {
         } catch (InvalidInstanceException e) {
             throw new CommandError("ERR " + e.text());
         }
-        return saveAndReply(call.reply());
+        return settings.saveAndReply(call.reply());
     }
 
     private CallOutcome remove(Reply reply, MonitoredMaster master) {
         server.stateMachine().remove(master);
-        return saveAndReply(reply);
+        return settings.saveAndReply(reply);
     }
 
     private CallOutcome reset(Call call) {

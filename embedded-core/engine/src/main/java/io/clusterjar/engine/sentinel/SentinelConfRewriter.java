@@ -95,7 +95,7 @@ final class SentinelConfRewriter {
     }
 
     static List<String> parseLine(String line) {
-        return split(ConfigSource.toByteString(line));
+        return split(Bytes.toByteString(line));
     }
 
     private static List<String> split(String byteString) {

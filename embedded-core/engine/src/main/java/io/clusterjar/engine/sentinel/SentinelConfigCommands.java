@@ -28,7 +28,8 @@ final class SentinelConfigCommands {
         this.server = server;
     }
 
-    private CallOutcome saveAndReply(Reply reply) {
+    /** Saves the configuration file and replies {@code OK}. */
+    CallOutcome saveAndReply(Reply reply) {
         if (!server.save()) {
             throw new CommandError("ERR Failed to save config file. Check server logs.");
         }

@@ -46,7 +46,7 @@ final class SentinelReports {
         }
         String text = sections.isEmpty() ? "" : server.info(sections, call.connection());
         return all || requested.contains(SENTINEL_SECTION)
-                ? text + (text.isEmpty() ? "" : "\r\n") + Bytes.fromUtf8(Bytes.latin1(sentinelSection(call)))
+                ? text + (text.isEmpty() ? "" : "\r\n") + Bytes.fromByteString(sentinelSection(call))
                 : text;
     }
 

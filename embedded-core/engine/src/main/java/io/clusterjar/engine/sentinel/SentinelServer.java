@@ -405,19 +405,14 @@ public final class SentinelServer implements CommandServer {
 
         @Override
         public boolean isExecutable(String path) {
-            return environment.isExecutable(decodeUtf8(path));
+            return environment.isExecutable(Bytes.fromByteString(path));
         }
 
         @Override
         public ScriptProcess run(List<String> args) {
-            List<String> decoded = args.stream().map(Actions::decodeUtf8).toList();
+            List<String> decoded = args.stream().map(Bytes::fromByteString).toList();
             trace.onScript(decoded);
             return environment.run(decoded);
-        }
-
-        /** Decodes the state machine's one-char-per-byte text as UTF-8. */
-        private static String decodeUtf8(String bytes) {
-            return Bytes.fromUtf8(Bytes.latin1(bytes));
         }
     }
 }

@@ -1,8 +1,6 @@
 package io.clusterjar.engine.slot;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +16,6 @@ public final class SlotSet {
     /** Length of the bitmap in a bus packet. */
     public static final int LENGTH_BYTES = Slots.COUNT / 8;
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int WORDS = Slots.COUNT / 64;
     private static final long[] NO_WORDS = {};
     private static final byte[] NO_SLOTS = new byte[LENGTH_BYTES];
@@ -224,7 +221,7 @@ public final class SlotSet {
     public void writeTo(byte[] packet, int offset) {
         System.arraycopy(NO_SLOTS, 0, packet, offset, LENGTH_BYTES);
         for (int i = 0; i < words.length; i++) {
-            LONGS.set(packet, offset + (base + i) * Long.BYTES, words[i]);
+            Bytes.putLongLe(packet, offset + (base + i) * Long.BYTES, words[i]);
         }
     }
 
@@ -265,7 +262,7 @@ public final class SlotSet {
     }
 
     private static long wordAt(byte[] packet, int offset, int index) {
-        return (long) LONGS.get(packet, offset + index * Long.BYTES);
+        return Bytes.longLe(packet, offset + index * Long.BYTES);
     }
 
     @Override

@@ -1,12 +1,9 @@
 package io.clusterjar.engine.store;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.clusterjar.engine.util.Bytes;
 
 /** A fast seeded hash that folds 128-bit products of eight bytes at a time. All result bits are well distributed. */
 final class ByteHash {
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long A = 0xa0761d6478bd642fL;
     private static final long B = 0xe7037ed1a0b428dbL;
 
@@ -17,7 +14,7 @@ final class ByteHash {
         int at = offset;
         int left = length;
         while (left > 8) {
-            hash = fold((long) LONG.get(bytes, at) ^ hash, B);
+            hash = fold(Bytes.longLe(bytes, at) ^ hash, B);
             at += 8;
             left -= 8;
         }

@@ -7,27 +7,6 @@ final class IntegerText {
 
     private IntegerText() {}
 
-    /** Checks the syntax without parsing, because a failed parse throws and most strings are not integers. */
-    static boolean looksLikeInteger(byte[] source, int offset, int lengthBytes) {
-        if (lengthBytes == 0 || lengthBytes > MAX_BYTES) {
-            return false;
-        }
-        int at = offset;
-        int end = offset + lengthBytes;
-        if (source[at] == '-' && ++at == end) {
-            return false;
-        }
-        if (source[at] == '0') {
-            return lengthBytes == 1;
-        }
-        for (; at < end; at++) {
-            if (source[at] < '0' || source[at] > '9') {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** Returns the length of the decimal form, including the sign. */
     static int digits(long value) {
         if (value == Long.MIN_VALUE) {

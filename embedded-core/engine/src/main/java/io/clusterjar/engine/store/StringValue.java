@@ -86,12 +86,8 @@ public final class StringValue extends Value {
      * modified, and must not change before then.
      */
     public static StringValue of(byte[] source, int offset, int lengthBytes) {
-        if (IntegerText.looksLikeInteger(source, offset, lengthBytes)) {
-            try {
-                return of(Numbers.parseLong(source, offset, lengthBytes));
-            } catch (InvalidNumberException tooLarge) {
-                // Out of range for a long: store it as a string.
-            }
+        if (Numbers.isLong(source, offset, lengthBytes)) {
+            return of(Numbers.parseLong(source, offset, lengthBytes));
         }
         return new StringValue(source, offset, lengthBytes);
     }
@@ -152,7 +148,7 @@ public final class StringValue extends Value {
         if (isInteger()) {
             return word;
         }
-        if ((int) word > IntegerText.MAX_BYTES || !IntegerText.looksLikeInteger(buffer(), offset, (int) word)) {
+        if ((int) word > IntegerText.MAX_BYTES) { // checked first, because buffer() may copy
             throw InvalidNumberException.INSTANCE;
         }
         return Numbers.parseLong(buffer(), offset, (int) word);

@@ -51,6 +51,26 @@ public final class Bytes {
         return text.indexOf(REPLACEMENT_CHARACTER) < 0 ? text : text(bytes);
     }
 
+    /** Returns the UTF-8 bytes of {@code text} as a byte string, which has one char per byte. */
+    public static String toByteString(String text) {
+        return text(utf8(text));
+    }
+
+    /** Decodes a byte string as UTF-8. */
+    public static String fromByteString(String byteString) {
+        return fromUtf8(latin1(byteString));
+    }
+
+    /** Returns the first index of a byte from {@code from} (inclusive) to {@code to} (exclusive), or -1. */
+    public static int indexOf(byte[] bytes, int from, int to, char target) {
+        for (int i = from; i < to; i++) {
+            if (bytes[i] == (byte) target) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
     public static byte[] decimal(long value) {
         return latin1(Long.toString(value));
     }

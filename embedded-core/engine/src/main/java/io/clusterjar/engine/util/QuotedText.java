@@ -10,6 +10,19 @@ public final class QuotedText {
         return quoted.toString();
     }
 
+    /**
+     * Quotes a byte string only if it would otherwise not be read back as one argument of a configuration line, such as
+     * a password with a space. A real sentinel never quotes, and then fails to restart.
+     */
+    public static String ifNeeded(String word) {
+        boolean plain = !word.isEmpty();
+        for (int i = 0; i < word.length(); i++) {
+            char c = word.charAt(i);
+            plain &= c > ' ' && c != '"' && c != '\'';
+        }
+        return plain ? word : of(Bytes.latin1(word));
+    }
+
     public static void append(StringBuilder text, byte[] buffer, int offset, int length) {
         text.append('"');
         for (int at = offset; at < offset + length; at++) {

@@ -35,7 +35,7 @@ class ConfigSourceTest {
 
         ConfigSource source = ConfigSource.decode("a.conf", content);
 
-        assertThat(source.text()).isEqualTo(ConfigSource.toByteString(TEXT));
+        assertThat(source.text()).isEqualTo(Bytes.toByteString(TEXT));
         assertThat(source.encode(source.text())).isEqualTo(content);
     }
 

@@ -1,15 +1,12 @@
 package io.clusterjar.engine.cluster.gossip;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.clusterjar.engine.util.Bytes;
 
 /**
  * A node's ID and IP address, pre-encoded as a gossip entry. Immutable, so that all nodes in a JVM can share one
  * instance: with 1,000 nodes, each packet reads or writes 100 of these.
  */
 public final class NodeIdentity {
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final String id;
     private final String ip;
@@ -36,7 +33,7 @@ public final class NodeIdentity {
 
     /** Returns the first eight bytes of an ID, which {@link NodeIdIndex} hashes. */
     static long idPrefix(byte[] bytes, int at) {
-        return (long) LONGS.get(bytes, at);
+        return Bytes.longLe(bytes, at);
     }
 
     long idPrefix() {
@@ -46,7 +43,7 @@ public final class NodeIdentity {
     /** Returns true if the bytes at the given offset equal this ID. */
     boolean idEquals(byte[] bytes, int at) {
         for (int i = 0; i < BusCodec.ID_BYTES; i += Long.BYTES) {
-            if ((long) LONGS.get(entry, i) != (long) LONGS.get(bytes, at + i)) {
+            if (Bytes.longLe(entry, i) != Bytes.longLe(bytes, at + i)) {
                 return false;
             }
         }

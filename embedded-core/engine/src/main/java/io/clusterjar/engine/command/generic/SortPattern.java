@@ -6,6 +6,7 @@ import io.clusterjar.engine.command.hash.ExpiredFields;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StringValue;
+import io.clusterjar.engine.util.Bytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +23,9 @@ final class SortPattern {
 
     SortPattern(byte[] pattern) {
         this.pattern = pattern;
-        int end = indexOf(pattern, 0, pattern.length, (byte) 0);
+        int end = Bytes.indexOf(pattern, 0, pattern.length, '\0');
         int visible = end < 0 ? pattern.length : end;
-        star = indexOf(pattern, 0, visible, (byte) '*');
+        star = Bytes.indexOf(pattern, 0, visible, '*');
         arrow = star < 0 ? pattern.length : findArrow(pattern, star + 1, visible);
     }
 
@@ -36,15 +37,6 @@ final class SortPattern {
             }
         }
         return pattern.length;
-    }
-
-    private static int indexOf(byte[] bytes, int from, int to, byte target) {
-        for (int i = from; i < to; i++) {
-            if (bytes[i] == target) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     boolean isConstant() {

@@ -62,11 +62,4 @@ final class AofErrors {
             env.log().warning(message);
         }
     }
-
-    /** Extracts the operating system's message, which ends the message of a disk exception. */
-    static String osMessage(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
-        int colon = message.lastIndexOf(": ");
-        return colon < 0 ? message : message.substring(colon + 2);
-    }
 }

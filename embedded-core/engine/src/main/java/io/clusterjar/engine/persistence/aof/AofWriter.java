@@ -245,7 +245,7 @@ final class AofWriter implements ConfigListener {
             bytesInBase = 0;
             open.sync();
         } catch (UncheckedIOException e) {
-            env.log().warning("Fail to fsync the AOF file: " + AofErrors.osMessage(e));
+            env.log().warning("Fail to fsync the AOF file: " + Disk.reason(e));
             undoPartialWrite(open); // allows a retry when disk space is available
         }
     }
@@ -387,13 +387,13 @@ final class AofWriter implements ConfigListener {
     }
 
     private void onWriteError(Disk.Appender to, UncheckedIOException failure) {
-        errors.warn("Error writing to the AOF file: " + AofErrors.osMessage(failure));
+        errors.warn("Error writing to the AOF file: " + Disk.reason(failure));
         if (always) {
             env.log().warning("Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
             throw failure;
         }
         undoPartialWrite(to);
-        errors.setWriteError(AofErrors.osMessage(failure));
+        errors.setWriteError(Disk.reason(failure));
         wakeAfter(SYNC_INTERVAL_MS);
     }
 
@@ -517,13 +517,13 @@ final class AofWriter implements ConfigListener {
     private RuntimeException fatalFsyncError(Throwable failure) {
         env.log()
                 .warning("Can't persist AOF for fsync error when the AOF fsync policy is 'always': "
-                        + AofErrors.osMessage(failure) + ". Exiting...");
+                        + Disk.reason(failure) + ". Exiting...");
         return failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
     }
 
     private void onFsyncError(Throwable failure) {
-        errors.warn("Fail to fsync the AOF file: " + AofErrors.osMessage(failure));
-        errors.setFsyncError(AofErrors.osMessage(failure));
+        errors.warn("Fail to fsync the AOF file: " + Disk.reason(failure));
+        errors.setFsyncError(Disk.reason(failure));
         wakeAfter(SYNC_INTERVAL_MS);
     }
 

@@ -137,7 +137,7 @@ public interface Disk extends AutoCloseable {
     }
 
     /** Extracts the operating system's error text from a failure. */
-    static String reason(UncheckedIOException failure) {
+    static String reason(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         int colon = message.lastIndexOf(": ");
         return colon < 0 ? message : message.substring(colon + 2);

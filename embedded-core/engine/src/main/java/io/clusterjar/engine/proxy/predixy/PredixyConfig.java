@@ -3,6 +3,7 @@ package io.clusterjar.engine.proxy.predixy;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.IncludeStack;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -172,7 +173,7 @@ public final class PredixyConfig {
         for (ConfNode line : lines) {
             if (line.key().toLowerCase(Locale.ROOT).endsWith("serverpool")) {
                 List<ConfNode> children = new ArrayList<>(line.children());
-                children.add(new ConfNode(line.location(), name, ConfigSource.toByteString(value), List.of()));
+                children.add(new ConfNode(line.location(), name, Bytes.toByteString(value), List.of()));
                 others.add(new ConfNode(line.location(), line.key(), line.rawValue(), children));
             } else {
                 others.add(line);

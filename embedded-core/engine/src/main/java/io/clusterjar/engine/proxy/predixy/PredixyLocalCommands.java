@@ -98,7 +98,7 @@ final class PredixyLocalCommands {
 
     /** Encodes a bulk string without its final CRLF, with one char per byte. */
     static String bulk(String text) {
-        String encoded = Bytes.text(Bytes.utf8(text));
+        String encoded = Bytes.toByteString(text);
         return "$" + encoded.length() + "\r\n" + encoded;
     }
 

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.proxy.twemproxy;
 
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -44,22 +45,13 @@ final class KeyRouter {
         int count = length;
         if (!config.hashTag.isEmpty()) {
             int end = offset + length;
-            int open = indexOf(buffer, offset, end, config.hashTag.charAt(0));
-            int close = open < 0 ? -1 : indexOf(buffer, open + 1, end, config.hashTag.charAt(1));
+            int open = Bytes.indexOf(buffer, offset, end, config.hashTag.charAt(0));
+            int close = open < 0 ? -1 : Bytes.indexOf(buffer, open + 1, end, config.hashTag.charAt(1));
             if (close > open + 1) {
                 from = open + 1;
                 count = close - from;
             }
         }
         return current.serverOf(count == 0 ? 0 : config.hash.of(buffer, from, count));
-    }
-
-    private static int indexOf(byte[] buffer, int from, int to, char target) {
-        for (int i = from; i < to; i++) {
-            if (buffer[i] == (byte) target) {
-                return i;
-            }
-        }
-        return -1;
     }
 }

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.proxy.twemproxy;
 
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
@@ -55,7 +54,7 @@ public final class PoolConfig {
         listen = directives.address(LISTEN);
         hash = directives.choice("hash", KeyHash.FNV1A_64, KeyHash.values());
         distribution = directives.choice("distribution", Distribution.KETAMA, Distribution.values());
-        hashTag = ConfigSource.toByteString(directives.text("hash_tag"));
+        hashTag = Bytes.toByteString(directives.text("hash_tag"));
         timeoutMs = directives.number("timeout", -1, 0);
         redisAuth = directives.text("redis_auth");
         redisDb = directives.number("redis_db", 0, 0);

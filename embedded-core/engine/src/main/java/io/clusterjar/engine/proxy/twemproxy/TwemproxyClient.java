@@ -38,10 +38,6 @@ final class TwemproxyClient implements StreamHandler {
         authenticated = pool.config.redisAuth.isEmpty();
     }
 
-    Stream stream() {
-        return stream;
-    }
-
     @Override
     public void onData(Stream from, byte[] bytes, int offset, int length) {
         if (closing || closed) {

@@ -236,10 +236,10 @@ public final class SentinelDirectives {
             lines.add("sentinel announce-port " + state.announcePort);
         }
         if (state.sentinelUser != null) {
-            lines.add("sentinel sentinel-user " + quoteIfNeeded(state.sentinelUser));
+            lines.add("sentinel sentinel-user " + QuotedText.ifNeeded(state.sentinelUser));
         }
         if (state.sentinelPass != null) {
-            lines.add("sentinel sentinel-pass " + quoteIfNeeded(state.sentinelPass));
+            lines.add("sentinel sentinel-pass " + QuotedText.ifNeeded(state.sentinelPass));
         }
         return lines;
     }
@@ -250,7 +250,7 @@ public final class SentinelDirectives {
      */
     private void addMaster(List<String> lines, MonitoredMaster master) {
         InstanceAddress current = master.currentAddress();
-        String name = quoteIfNeeded(master.name);
+        String name = QuotedText.ifNeeded(master.name);
         lines.add("sentinel monitor " + name + " " + hostAndPort(current) + " " + master.quorum);
         addOption(lines, master, "down-after-milliseconds", master.downAfterMs, state.time(Timing.DEFAULT_DOWN_AFTER));
         addOption(
@@ -274,10 +274,10 @@ public final class SentinelDirectives {
         }
         for (KnownSentinel sentinel : master.sentinels.values()) {
             lines.add("sentinel known-sentinel " + name + " " + hostAndPort(sentinel.address) + " "
-                    + quoteIfNeeded(sentinel.name));
+                    + QuotedText.ifNeeded(sentinel.name));
         }
-        master.renamedCommands.forEach((original, renamed) -> lines.add(
-                "sentinel rename-command " + name + " " + quoteIfNeeded(original) + " " + quoteIfNeeded(renamed)));
+        master.renamedCommands.forEach((original, renamed) -> lines.add("sentinel rename-command " + name + " "
+                + QuotedText.ifNeeded(original) + " " + QuotedText.ifNeeded(renamed)));
     }
 
     /** Formats an address, with the host name if it has not resolved yet. */
@@ -289,23 +289,13 @@ public final class SentinelDirectives {
     private static void addOption(
             List<String> lines, MonitoredMaster master, String name, long value, long defaultValue) {
         if (value != defaultValue) {
-            lines.add("sentinel " + name + " " + quoteIfNeeded(master.name) + " " + value);
+            lines.add("sentinel " + name + " " + QuotedText.ifNeeded(master.name) + " " + value);
         }
     }
 
     private static void addOption(List<String> lines, MonitoredMaster master, String name, @Nullable String value) {
         if (value != null) {
-            lines.add("sentinel " + name + " " + quoteIfNeeded(master.name) + " " + quoteIfNeeded(value));
+            lines.add("sentinel " + name + " " + QuotedText.ifNeeded(master.name) + " " + QuotedText.ifNeeded(value));
         }
-    }
-
-    /** Quotes a value only if it could not be read back otherwise. Redis never quotes, and then fails to restart. */
-    private static String quoteIfNeeded(String value) {
-        boolean plain = !value.isEmpty();
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            plain &= c > ' ' && c != '"' && c != '\'';
-        }
-        return plain ? value : QuotedText.of(Bytes.latin1(value));
     }
 }

@@ -33,7 +33,7 @@ final class SentinelEvents {
 
     void warn(String type, @Nullable MonitoredInstance instance, String message) {
         state.eventCount++;
-        state.trace.onSentinelWarning(type, decodeUtf8(message));
+        state.trace.onSentinelWarning(type, Bytes.fromByteString(message));
         state.actions.publish(type, message);
         if (instance != null) {
             String script = instance.master().notificationScript;
@@ -43,11 +43,6 @@ final class SentinelEvents {
         }
     }
 
-    /** Decodes a message as UTF-8 for the trace. Subscribers get the original bytes. */
-    private static String decodeUtf8(String message) {
-        return Bytes.fromUtf8(Bytes.latin1(message));
-    }
-
     /** Emits an event without running the notification script. */
     void notice(String type, MonitoredInstance instance) {
         notice(type, describe(instance));
@@ -55,7 +50,7 @@ final class SentinelEvents {
 
     void notice(String type, String message) {
         state.eventCount++;
-        state.trace.onSentinelEvent(type, decodeUtf8(message));
+        state.trace.onSentinelEvent(type, Bytes.fromByteString(message));
         state.actions.publish(type, message);
     }
 }
