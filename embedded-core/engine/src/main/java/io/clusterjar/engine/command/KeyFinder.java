@@ -18,7 +18,7 @@ public final class KeyFinder {
 
     public KeyFinder() {}
 
-    /** Finds the keys and returns their number. Returns 0 for malformed arguments; see {@link #isInvalid()}. */
+    /** Finds the keys and returns their number. Returns 0 for malformed arguments. */
     public int find(CommandSpec command, Args args) {
         return find(command, args, false);
     }

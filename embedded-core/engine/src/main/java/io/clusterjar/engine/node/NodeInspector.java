@@ -57,7 +57,7 @@ public final class NodeInspector {
         return new DryRun(access, commands);
     }
 
-    /** Returns a hash of the data that {@link #digest} covers, for comparing nodes. It is faster to compute. */
+    /** Returns a hash of the data that {@code DEBUG DIGEST} covers, for comparing nodes. It is faster to compute. */
     public String fingerprint() {
         return DatasetDigest.fingerprint(dataset.databases());
     }
