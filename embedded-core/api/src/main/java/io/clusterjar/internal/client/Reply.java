@@ -63,6 +63,6 @@ public record Reply(RespValue value) {
                 value instanceof RespValue.Array array
                                 && index < array.elements().size()
                         ? array.elements().get(index)
-                        : new RespValue.Null());
+                        : new RespValue.Null(RespValue.Null.Kind.BULK));
     }
 }

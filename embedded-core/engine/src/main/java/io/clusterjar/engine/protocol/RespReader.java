@@ -160,7 +160,7 @@ public final class RespReader {
                     case '+' -> new RespValue.Status(text);
                     case '-' -> new RespValue.ErrorReply(text);
                     case ':' -> new RespValue.Int(number(start + 1, lineEnd));
-                    case '_' -> new RespValue.Null();
+                    case '_' -> new RespValue.Null(RespValue.Null.Kind.RESP3);
                     case '#' -> new RespValue.Bool(text.equals("t"));
                     case '(' -> new RespValue.BigNumber(text);
                     case ',' -> new RespValue.Dbl(number(text));
@@ -174,7 +174,7 @@ public final class RespReader {
         long length = number(start + 1, lineEnd);
         if (length < 0) {
             consume(lineEnd + 2);
-            return new RespValue.Null();
+            return new RespValue.Null(RespValue.Null.Kind.BULK);
         }
         if (length > Integer.MAX_VALUE - 64) {
             throw new RespProtocolException("invalid bulk length");
@@ -204,7 +204,7 @@ public final class RespReader {
     private RespValue beginAggregate(byte type, long count, int lineEnd) {
         consume(lineEnd + 2);
         if (count < 0) {
-            return new RespValue.Null();
+            return new RespValue.Null(RespValue.Null.Kind.ARRAY);
         }
         if (frames.size() == DEPTH_LIMIT) {
             throw new RespProtocolException("reply nested deeper than " + DEPTH_LIMIT);

@@ -29,7 +29,17 @@ public sealed interface RespValue {
     }
 
     /** {@code _}, {@code $-1}, {@code *-1}. */
-    record Null() implements RespValue {}
+    record Null(Kind kind) implements RespValue {
+        /** The wire form of the null. */
+        public enum Kind {
+            /** {@code $-1}. */
+            BULK,
+            /** {@code *-1}. */
+            ARRAY,
+            /** {@code _}. */
+            RESP3
+        }
+    }
 
     /** {@code ,number}. */
     record Dbl(double value) implements RespValue {}
