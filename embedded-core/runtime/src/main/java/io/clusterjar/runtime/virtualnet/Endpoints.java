@@ -40,11 +40,6 @@ public final class Endpoints {
         return new Endpoints(Set.of(), true);
     }
 
-    /** Returns all clients, with or without a view, including those added later. */
-    public static Endpoints clients() {
-        return of(ANY_CLIENT);
-    }
-
     /** Returns the sorted names, which are the excluded ones if {@link #isAllBut} is true. */
     public List<String> names() {
         return List.copyOf(names);

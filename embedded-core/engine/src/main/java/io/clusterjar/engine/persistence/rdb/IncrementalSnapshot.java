@@ -139,11 +139,6 @@ public final class IncrementalSnapshot implements KeyspaceSnapshot.Visitor {
         snapshot.abort();
     }
 
-    /** Returns the total number of keys. */
-    public long keys() {
-        return snapshot.keys();
-    }
-
     public long keysWritten() {
         return snapshot.visited();
     }

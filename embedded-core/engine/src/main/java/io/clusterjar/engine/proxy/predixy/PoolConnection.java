@@ -83,12 +83,6 @@ final class PoolConnection implements Upstream.Owner {
         link.send(pending, request, 0, request.length);
     }
 
-    /** Returns the client that the connection is dedicated to, or null. */
-    @Nullable
-    PredixyClient client() {
-        return client;
-    }
-
     void assign(@Nullable PredixyClient to) {
         client = to;
     }
