@@ -1,8 +1,10 @@
 package io.clusterjar;
 
 import io.clusterjar.internal.chaos.ChaosController;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.NetworkFault;
+import io.clusterjar.internal.timeline.TimelineRecorder;
 import io.clusterjar.runtime.virtualnet.Links;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.time.Duration;
@@ -128,16 +130,14 @@ public final class ActiveFault implements Fault {
         this.startTime = startTime;
     }
 
-    static List<ActiveFault> listOf(RedisDeployment deployment) {
-        return deployment.internal().queryEvenIfClosed(() -> deployment.internal().faultRegistry().active().stream()
-                .map(entry -> new ActiveFault(
-                        entry,
-                        Duration.ofNanos(
-                                deployment.internal().launcher().recorder().sinceStartNs(entry.injectedAtNs()))))
+    static List<ActiveFault> listOf(Deployment deployment) {
+        TimelineRecorder recorder = deployment.launcher().recorder();
+        return deployment.queryEvenIfClosed(() -> deployment.faultRegistry().active().stream()
+                .map(entry -> new ActiveFault(entry, Duration.ofNanos(recorder.sinceStartNs(entry.injectedAtNs()))))
                 .toList());
     }
 
-    static Optional<ActiveFault> find(RedisDeployment deployment, Fault fault) {
+    static Optional<ActiveFault> find(Deployment deployment, Fault fault) {
         Fault registered = registered(fault);
         return listOf(deployment).stream()
                 .filter(active -> active.entry.fault() == registered)

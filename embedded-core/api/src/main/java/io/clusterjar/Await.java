@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -296,39 +297,38 @@ public final class Await {
 
         /** Waits until the node is a running master. */
         public void isMaster() {
-            waiter.waitFor(node.name() + " to be a master", () -> node.isRunning() && node.role() == NodeRole.MASTER);
+            awaitRunning("to be a master", node::isMaster);
         }
 
         /** Waits until the node is a running replica. */
         public void isReplica() {
-            waiter.waitFor(node.name() + " to be a replica", () -> node.isRunning() && node.role() == NodeRole.REPLICA);
+            awaitRunning("to be a replica", () -> !node.isMaster());
         }
 
         /** Waits until the node is a replica of {@code master} and its replication link is up. */
         public void isReplicaOf(ClusterNode master) {
             ClusterNode.requireIn(deployment, "master", master);
-            waiter.waitFor(
-                    node.name() + " to be a replica of " + master.name(),
-                    () -> node.isRunning() && node.isLinkedTo(master));
+            awaitRunning("to be a replica of " + master.name(), () -> node.isLinkedTo(master));
         }
 
         /** Waits until the node reports {@code cluster_state:ok}. */
         public void isClusterOk() {
-            waiter.waitFor(node.name() + " to report cluster_state:ok", () -> node.isRunning() && node.isClusterOk());
+            awaitRunning("to report cluster_state:ok", node::isClusterOk);
         }
 
         /** Waits until the node reports {@code cluster_state:fail}. */
         public void isClusterDown() {
-            waiter.waitFor(
-                    node.name() + " to report cluster_state:fail", () -> node.isRunning() && !node.isClusterOk());
+            awaitRunning("to report cluster_state:fail", () -> !node.isClusterOk());
         }
 
         /** Waits until the node marks {@code other} as {@code FAIL}. */
         public void seesFailed(ClusterNode other) {
             ClusterNode.requireIn(deployment, "other", other);
-            waiter.waitFor(
-                    node.name() + " to mark " + other.name() + " as FAIL",
-                    () -> node.isRunning() && node.seesFailed(other));
+            awaitRunning("to mark " + other.name() + " as FAIL", () -> node.seesFailed(other));
+        }
+
+        private void awaitRunning(String description, BooleanSupplier condition) {
+            waiter.waitFor(node.name() + " " + description, () -> node.isRunning() && condition.getAsBoolean());
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.clusterjar;
 
-import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.deployment.DefaultClusterClock;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -69,11 +68,7 @@ public final class ChaosSpec {
      * @param duration 1 ms to 50 years; truncated to milliseconds
      */
     public ChaosSpec duration(Duration duration) {
-        Objects.requireNonNull(duration, "duration");
-        if (TimeLimits.check("duration", duration).toMillis() < 1) {
-            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be 1ms or more");
-        }
-        return new ChaosSpec(faults, seed, Duration.ofMillis(duration.toMillis()), speed);
+        return new ChaosSpec(faults, seed, TimeLimits.wholeMillis("duration", duration), speed);
     }
 
     /** Returns the duration in cluster time. */

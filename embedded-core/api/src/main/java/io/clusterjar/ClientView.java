@@ -3,6 +3,7 @@ package io.clusterjar;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.ClientViews;
+import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import java.net.Socket;
@@ -64,10 +65,8 @@ public final class ClientView implements Endpoint, AutoCloseable {
      * @since 0.1.0
      */
     public Optional<ServerNode> placedWith() {
-        String node = deployment
-                .internal()
-                .queryEvenIfClosed(() ->
-                        deployment.internal().launcher().runtime().network().colocationOf(endpoint()));
+        Launcher launcher = deployment.internal().launcher();
+        String node = launcher.query(() -> launcher.runtime().network().colocationOf(endpoint()));
         return deployment.servers().stream()
                 .filter(server -> server.name().equals(node))
                 .findFirst();
@@ -90,13 +89,11 @@ public final class ClientView implements Endpoint, AutoCloseable {
 
     /** Returns the address of a node in this view as {@code host:port}. */
     public String addressOf(ServerNode node) {
-        Objects.requireNonNull(node, "node");
         return viewAddress(node).toString();
     }
 
     /** Returns the port of a node in this view. */
     public int portOf(ServerNode node) {
-        Objects.requireNonNull(node, "node");
         return viewAddress(node).port();
     }
 
@@ -112,7 +109,8 @@ public final class ClientView implements Endpoint, AutoCloseable {
     }
 
     private Address viewAddress(ServerNode node) {
-        return ports.addressOf(node.managedNode().address());
+        return ports.addressOf(
+                Objects.requireNonNull(node, "node").managedNode().address());
     }
 
     /**

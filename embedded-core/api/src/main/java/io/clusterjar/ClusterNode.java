@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.internal.deployment.ClusterTopology;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.launch.InProcessConnections.Login;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -139,7 +140,7 @@ public final class ClusterNode extends ServerNode {
      */
     public Fault holdLoading(LoadCause cause) {
         Objects.requireNonNull(cause, "cause");
-        return server().deployment().nodeController().loadingHolds().hold(server(), cause);
+        return controller().loadingHolds().hold(server(), cause);
     }
 
     /**
@@ -173,8 +174,7 @@ public final class ClusterNode extends ServerNode {
 
     /** Creates an in-process client for this node. It does not follow redirects. The caller must close it. */
     public LocalClient client() {
-        deployment().internal().checkOpen();
-        return new LocalClient(deployment(), this);
+        return new LocalClient(deployment(), this, null);
     }
 
     /**
@@ -182,7 +182,6 @@ public final class ClusterNode extends ServerNode {
      * command throws {@link RedisErrorException}. The caller must close the client.
      */
     public LocalClient client(String user, String password) {
-        deployment().internal().checkOpen();
-        return new LocalClient(deployment(), this, user, password);
+        return new LocalClient(deployment(), this, new Login(user, password));
     }
 }

@@ -447,13 +447,17 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
             StartChecks.checkBusPorts(nodePorts);
         }
         List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
-        return new LaunchSpec(name, definitions, storage.disks(), seeded ? seed : null, eventLoops)
-                .withOptions(
-                        journal,
-                        openBus,
-                        initialData,
-                        recordRequests,
-                        new ClockSettings(skipIdleTime, keepClockOnReset));
+        return new LaunchSpec(
+                name,
+                definitions,
+                storage.disks(),
+                seeded ? seed : null,
+                eventLoops,
+                journal,
+                openBus,
+                initialData,
+                recordRequests,
+                new ClockSettings(skipIdleTime, keepClockOnReset));
     }
 
     /** Enables persistence by default if the storage is a directory. */

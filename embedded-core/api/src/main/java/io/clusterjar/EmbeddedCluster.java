@@ -5,6 +5,7 @@ import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.deployment.ClusterTopology;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.launch.InProcessConnections.Login;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.reshard.ClusterOperator;
@@ -59,7 +60,6 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @throws IllegalStateException if the slot is unassigned or belongs to a node outside this deployment
      */
     public ClusterNode masterOf(String key) {
-        Objects.requireNonNull(key, "key");
         return masterOfSlot(slotOf(key));
     }
 
@@ -78,7 +78,6 @@ public final class EmbeddedCluster extends RedisDeployment {
      * @throws IllegalStateException if the master has no running replica
      */
     public ClusterNode replicaOf(String key) {
-        Objects.requireNonNull(key, "key");
         ClusterNode master = masterOf(key);
         List<ClusterNode> replicas = replicasOf(master);
         if (replicas.isEmpty()) {
@@ -95,8 +94,7 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     /** Returns a new in-process client that follows redirects. The caller must close it. */
     public LocalClient client() {
-        internal().checkOpen();
-        return new LocalClient(this, null);
+        return new LocalClient(this, null, null);
     }
 
     /**
@@ -104,8 +102,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      * wrong, the first command throws {@link RedisErrorException}. The caller must close the client.
      */
     public LocalClient client(String user, String password) {
-        internal().checkOpen();
-        return new LocalClient(this, null, user, password);
+        return new LocalClient(this, null, new Login(user, password));
     }
 
     /**

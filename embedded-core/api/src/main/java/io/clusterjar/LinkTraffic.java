@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.fault.Targets;
 import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.TrafficCounts;
@@ -23,10 +24,9 @@ public final class LinkTraffic {
         this.count = count;
     }
 
-    static List<LinkTraffic> listOf(RedisDeployment deployment) {
-        Map<LinkId, TrafficCounts.Count> counts = deployment
-                .internal()
-                .query(deployment.internal().launcher().runtime().network()::traffic);
+    static List<LinkTraffic> listOf(Deployment deployment) {
+        Map<LinkId, TrafficCounts.Count> counts =
+                deployment.query(deployment.launcher().runtime().network()::traffic);
         return counts.entrySet().stream()
                 .map(entry -> new LinkTraffic(entry.getKey(), entry.getValue()))
                 .sorted(Comparator.comparing((LinkTraffic traffic) -> traffic.link.from())

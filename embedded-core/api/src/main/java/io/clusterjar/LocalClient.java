@@ -12,6 +12,7 @@ import io.clusterjar.internal.client.Route;
 import io.clusterjar.internal.client.RoutingClient;
 import io.clusterjar.internal.client.Transport;
 import io.clusterjar.internal.launch.InProcessConnections;
+import io.clusterjar.internal.launch.InProcessConnections.Login;
 import io.clusterjar.internal.launch.RequestClassifier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,28 +47,11 @@ public final class LocalClient implements AutoCloseable {
     private @Nullable RequestClassifier classifier;
 
     /** Creates a client of one node, or of the whole cluster if {@code fixedNode} is null. */
-    LocalClient(RedisDeployment deployment, @Nullable ServerNode fixedNode) {
-        this(
-                deployment,
-                fixedNode,
-                new InProcessConnections(deployment.internal().launcher()));
-    }
-
-    /** Creates a client that authenticates as an ACL user. */
-    LocalClient(RedisDeployment deployment, @Nullable ServerNode fixedNode, String user, String password) {
-        this(
-                deployment,
-                fixedNode,
-                new InProcessConnections(
-                        deployment.internal().launcher(),
-                        new InProcessConnections.Login(
-                                Objects.requireNonNull(user, "user"), Objects.requireNonNull(password, "password"))));
-    }
-
-    private LocalClient(RedisDeployment deployment, @Nullable ServerNode fixedNode, InProcessConnections links) {
+    LocalClient(RedisDeployment deployment, @Nullable ServerNode fixedNode, @Nullable Login login) {
+        deployment.internal().checkOpen();
         this.deployment = deployment;
         this.fixedNode = fixedNode;
-        this.links = links;
+        this.links = new InProcessConnections(deployment.internal().launcher(), login);
     }
 
     /**
@@ -240,12 +224,11 @@ public final class LocalClient implements AutoCloseable {
     }
 
     private ClusterNode findOwner(int slot) {
-        ClusterNode found = deployment
+        return deployment
                 .internal()
                 .findMasterOfSlot(slot)
                 .map(deployment::nodeHandle)
-                .orElse(null);
-        return found != null ? found : anyMaster();
+                .orElseGet(this::anyMaster);
     }
 
     /** Returns a running master, or else a running replica, which will reply with an error. */

@@ -1,7 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.ActiveFault.Kind;
-import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.fault.NetworkFaults;
 import io.clusterjar.internal.fault.Targets;
 import io.clusterjar.internal.fault.spec.FaultTable;
@@ -56,13 +56,11 @@ public final class Network {
 
     /** Isolates a group, like {@link #isolate(Endpoint...)}. */
     public Fault isolate(Collection<? extends Endpoint> group) {
-        Objects.requireNonNull(group, "group");
         return isolate(group, Cut.BLACKHOLE);
     }
 
     /** Isolates one endpoint with the given cut. See {@link #isolate(Endpoint...)}. */
     public Fault isolate(Endpoint one, Cut cut) {
-        Objects.requireNonNull(cut, "cut");
         Objects.requireNonNull(one, "one");
         return isolate(List.of(one), cut);
     }
@@ -76,8 +74,6 @@ public final class Network {
 
     /** Partitions two endpoints from each other with {@link Cut#BLACKHOLE}. */
     public Fault partition(Endpoint a, Endpoint b) {
-        Objects.requireNonNull(a, "a");
-        Objects.requireNonNull(b, "b");
         return partition(a, b, Cut.BLACKHOLE);
     }
 
@@ -85,13 +81,11 @@ public final class Network {
     public Fault partition(Endpoint a, Endpoint b, Cut cut) {
         Objects.requireNonNull(a, "a");
         Objects.requireNonNull(b, "b");
-        Objects.requireNonNull(cut, "cut");
         return partition(List.of(a), List.of(b), cut);
     }
 
     /** Partitions two groups with {@link Cut#BLACKHOLE}. See {@link #partition(Collection, Collection, Cut)}. */
     public Fault partition(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
-        Objects.requireNonNull(b, "b");
         return partition(a, b, Cut.BLACKHOLE);
     }
 
@@ -102,7 +96,6 @@ public final class Network {
      * @throws IllegalArgumentException if a group is empty or the groups overlap
      */
     public Fault partition(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b, Cut cut) {
-        Objects.requireNonNull(b, "b");
         Objects.requireNonNull(cut, "cut");
         Link sides = links(a, b);
         return injector().link(cut.applyTo(FaultValue.of(Kind.PARTITION, sides.selection)));
@@ -195,14 +188,8 @@ public final class Network {
     /** Returns the descriptions of the active network faults, oldest first. Empty once the deployment is closed. */
     public List<String> faults() {
         List<String> all = new ArrayList<>();
-        deployment.internal().launcher().ifOpen(() -> {
-            for (FaultRegistry.Entry entry :
-                    deployment.internal().faultRegistry().active()) {
-                if (entry.target().isNetwork()) {
-                    all.add(entry.fault().description());
-                }
-            }
-        });
+        Deployment internal = deployment.internal();
+        internal.launcher().ifOpen(() -> all.addAll(internal.faultRegistry().describeNetwork()));
         return all;
     }
 
@@ -291,7 +278,6 @@ public final class Network {
 
         /** Delays all traffic by {@code latency} of cluster time. */
         public Fault latency(Duration latency) {
-            Objects.requireNonNull(latency, "latency");
             return latency(latency, Duration.ZERO);
         }
 

@@ -72,8 +72,7 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      * first pool. The caller must close it.
      */
     public LocalClient client() {
-        deployment().internal().checkOpen();
-        return new LocalClient(deployment(), this);
+        return new LocalClient(deployment(), this, null);
     }
 
     /**
@@ -82,7 +81,7 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        server().deployment().nodeController().removeProxy(server());
+        controller().removeProxy(server());
     }
 
     private TwemproxyServer twemproxy() {

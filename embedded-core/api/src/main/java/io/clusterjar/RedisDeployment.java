@@ -12,7 +12,6 @@ import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.FaultInjector;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.findings.Findings;
-import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.managed.EndpointRecord;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.simulation.plan.FaultSource;
@@ -105,8 +104,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     void closeView(ClientViews.View view) {
-        internal.views().remove(view);
-        viewHandles.remove(view);
+        if (!internal.isClosed()) { // a closed deployment keeps listing its views
+            internal.views().remove(view);
+            viewHandles.remove(view);
+        }
     }
 
     StableEndpoint stableEndpoint(String name) {
@@ -221,12 +222,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Returns the ACL user to whom {@link #password()} belongs, or an empty string for the default user. */
     public String username() {
-        return ImportedSettings.username(internal.launcher());
+        return internal.imported().username();
     }
 
     /** Returns each directive of a {@code configFile(..)} that was not applied, as {@code file:line: text (reason)}. */
     public List<String> overriddenDirectives() {
-        return ImportedSettings.overridden(internal.launcher());
+        return internal.launcher().nodes().stream()
+                .flatMap(node -> node.definition().config().imported().overridden().stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns the nodes' initial password, or an empty string if there is none. */
@@ -248,8 +252,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     public Tls tls() {
         Tls found = tls;
         if (found == null) {
-            throw new ClusterjarException(internal.launcher().name()
-                    + " has no certificates: call tls() on the builder, and start it in real time");
+            throw new ClusterjarException(
+                    internal.name() + " has no certificates: call tls() on the builder, and start it in real time");
         }
         return found;
     }
@@ -325,7 +329,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public List<LinkTraffic> traffic() {
-        return LinkTraffic.listOf(this);
+        return LinkTraffic.listOf(internal);
     }
 
     /** Returns the clock that the nodes share. */
@@ -463,7 +467,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public List<ActiveFault> activeFaults() {
-        return ActiveFault.listOf(this);
+        return ActiveFault.listOf(internal);
     }
 
     /**
@@ -472,7 +476,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public Optional<ActiveFault> activeFault(Fault fault) {
-        return ActiveFault.find(this, Objects.requireNonNull(fault, "fault"));
+        return ActiveFault.find(internal, Objects.requireNonNull(fault, "fault"));
     }
 
     /**
@@ -518,7 +522,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public List<WriteCounts> writeCounts() {
-        return WriteCounts.listOf(this);
+        return WriteCounts.listOf(internal);
     }
 
     /** Returns a multi-line report of roles, epochs, offsets, active faults and recent events. */

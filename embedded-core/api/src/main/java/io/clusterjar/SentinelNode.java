@@ -102,7 +102,6 @@ public final class SentinelNode extends ServerNode {
 
     /** Returns a new in-process client of this sentinel. The caller must close it. */
     public LocalClient client() {
-        deployment().internal().checkOpen();
-        return new LocalClient(deployment(), this);
+        return new LocalClient(deployment(), this, null);
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.internal.deployment.NodeController;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.net.InetSocketAddress;
@@ -46,6 +47,10 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
 
     ManagedNode managedNode() {
         return server.managedNode();
+    }
+
+    NodeController controller() {
+        return server.deployment().nodeController();
     }
 
     @Override
@@ -116,7 +121,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * @throws IllegalStateException if the node is not running
      */
     public Fault pause() {
-        return server.pause();
+        return controller().pause(server);
     }
 
     /**
@@ -127,12 +132,12 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      */
     public Fault pause(Duration duration) {
         Objects.requireNonNull(duration, "duration");
-        return server.deployment().nodeController().pause(server, duration);
+        return controller().pause(server, duration);
     }
 
     /** Resumes a paused node. Has no effect if the node is not paused. */
     public void resume() {
-        server.deployment().nodeController().resume(server);
+        controller().resume(server);
     }
 
     /** Kills the process, like {@code kill -9}. Equivalent to {@code crash(CrashMode.PROCESS)}. */
@@ -152,7 +157,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
 
     /** Shuts the node down cleanly, like {@code SIGTERM}. With save points, it saves first. No effect if it is down. */
     public void stop() {
-        server.stop();
+        controller().stop(server);
     }
 
     /**
@@ -208,7 +213,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      */
     public Fault restartAtNewAddress(OldAddress oldAddress) {
         Objects.requireNonNull(oldAddress, "oldAddress");
-        return server.deployment().nodeController().relocations().move(server, oldAddress);
+        return controller().relocations().move(server, oldAddress);
     }
 
     /**
@@ -221,15 +226,12 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * @since 0.1.0
      */
     public Fault restartAtNewAddress(ServerNode successor) {
-        return server.deployment()
-                .nodeController()
-                .relocations()
-                .move(server, requireIn(deployment, "successor", successor));
+        return controller().relocations().move(server, requireIn(deployment, "successor", successor));
     }
 
     /** Restarts the node with an empty disk. A cluster node gets a new ID and knows no other nodes. */
     public void restartWithoutData() {
-        server.deployment().nodeController().restart(server, true);
+        controller().restart(server, true);
     }
 
     /** Returns the node's disk, for injecting disk faults. */

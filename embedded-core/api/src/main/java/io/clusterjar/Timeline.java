@@ -70,7 +70,7 @@ public final class Timeline {
     /** Records a note about the whole deployment, such as the next step of a test. */
     public void note(String text) {
         Objects.requireNonNull(text, "text");
-        recorder.record(EventKind.NOTE, null, null, text);
+        deployment.note(text);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.engine.recording.RequestRecording;
 import io.clusterjar.engine.recording.WriteTally;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.findings.Findings;
 import java.util.List;
 
@@ -22,9 +23,9 @@ public final class WriteCounts {
         this.tally = tally;
     }
 
-    static List<WriteCounts> listOf(RedisDeployment deployment) {
-        RequestRecording recording = Findings.requireRecording(deployment.internal(), "writeCounts()");
-        return deployment.internal().queryEvenIfClosed(recording::writeTallies).entrySet().stream()
+    static List<WriteCounts> listOf(Deployment deployment) {
+        RequestRecording recording = Findings.requireRecording(deployment, "writeCounts()");
+        return deployment.queryEvenIfClosed(recording::writeTallies).entrySet().stream()
                 .map(entry -> new WriteCounts(entry.getKey(), entry.getValue()))
                 .toList();
     }

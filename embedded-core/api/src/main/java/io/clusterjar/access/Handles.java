@@ -1,6 +1,5 @@
 package io.clusterjar.access;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.Timeline;
@@ -10,7 +9,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * Finds the internal object behind a handle, and the handle of a server. It reads private fields, because public
+ * Finds the internal object behind a handle. It reads private fields, because public
  * accessors would be part of the API. Thread-safe.
  */
 public final class Handles {
@@ -31,11 +30,6 @@ public final class Handles {
 
     public static Server server(ServerNode handle) {
         return (Server) SERVER.get(handle);
-    }
-
-    /** Returns the handle of a Redis node that is part of the deployment. */
-    public static ClusterNode node(RedisDeployment deployment, Server node) {
-        return deployment.node(node.name());
     }
 
     private static VarHandle field(Class<?> owner, String name, Class<?> type) {

@@ -36,7 +36,7 @@ final class ElectionInvariants {
             if (liveNode == null) {
                 return;
             }
-            String id = liveNode.node().view().id();
+            String id = liveNode.view().id();
             String previous = votes.put(new Ballot(id, epoch), candidateId);
             if (previous != null) {
                 throw new InvariantViolation(
@@ -53,8 +53,8 @@ final class ElectionInvariants {
                 return;
             }
             for (LiveNode liveNode : LiveNode.of(scene)) {
-                Long voted = lastVoteEpochs.get(liveNode.node().view().id());
-                long lastVoteEpoch = liveNode.node().inspector().lastVoteEpoch();
+                Long voted = lastVoteEpochs.get(liveNode.view().id());
+                long lastVoteEpoch = liveNode.inspector().lastVoteEpoch();
                 if (voted != null && lastVoteEpoch < voted) {
                     throw new InvariantViolation(
                             NAME,
@@ -94,9 +94,9 @@ final class ElectionInvariants {
             if (winner == null) {
                 return;
             }
-            Address master = winner.node().view().master();
+            Address master = winner.view().master();
             Map<String, @Nullable Address> previous = winners.computeIfAbsent(epoch, key -> new LinkedHashMap<>());
-            int shards = winner.node().inspector().slotOwners();
+            int shards = winner.inspector().slotOwners();
             boolean moreVotersThanShards = voters.getOrDefault(epoch, Set.of()).size() > shards;
             if (previous.containsKey(node)) {
                 return;
@@ -129,13 +129,12 @@ final class ElectionInvariants {
             if (liveNode == null) {
                 return;
             }
-            if (!liveNode.node().view().isMaster()
-                    || liveNode.node().view().ownSlots().isEmpty()) {
+            if (!liveNode.view().isMaster() || liveNode.view().ownSlots().isEmpty()) {
                 throw new InvariantViolation(
                         NAME, voter + " voted in epoch " + epoch + ", but is not a master that owns slots");
             }
             voters.computeIfAbsent(new Ballot(candidateId, epoch), key -> new LinkedHashSet<>())
-                    .add(liveNode.node().view().id());
+                    .add(liveNode.view().id());
         }
 
         @Override
@@ -144,8 +143,8 @@ final class ElectionInvariants {
             if (winner == null) {
                 return;
             }
-            int owners = winner.node().inspector().slotOwners();
-            int granted = countVotes(winner.node().view().id(), epoch);
+            int owners = winner.inspector().slotOwners();
+            int granted = countVotes(winner.view().id(), epoch);
             int quorum = owners / 2 + 1;
             if (Math.min(granted, votes) < quorum) {
                 throw new InvariantViolation(
@@ -195,12 +194,12 @@ final class ElectionInvariants {
             if (candidate == null || (manualMs != null && scene.nowMs() - manualMs < MANUAL_FAILOVER_MS)) {
                 return;
             }
-            NodeInspector inspector = candidate.node().inspector();
+            NodeInspector inspector = candidate.inspector();
             if (inspector.siblingsAhead() > rank) {
                 throw new InvariantViolation(
                         NAME,
                         node + " started an election in epoch " + epoch + " at offset "
-                                + candidate.node().view().offset() + " with rank " + rank + ", but knows of "
+                                + candidate.view().offset() + " with rank " + rank + ", but knows of "
                                 + inspector.siblingsAhead()
                                 + " replicas with a higher offset");
             }

@@ -2,6 +2,7 @@ package io.clusterjar.check;
 
 import io.clusterjar.access.Handles;
 import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.engine.node.NodeView;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.deployment.Deployment;
@@ -32,18 +33,19 @@ record LiveNode(String name, RedisNode node, NodeInspector inspector, boolean is
 
     /** Looks up one node without touching the others, so that it is safe on that node's event loop. */
     static @Nullable LiveNode findByName(Scene scene, String name) {
-        for (Server server : deploymentOf(scene).nodes()) {
-            ManagedNode managedNode = server.managedNode();
-            if (managedNode.name().equals(name) && managedNode.state() != ManagedNode.State.DOWN) {
-                return from(managedNode);
-            }
-        }
-        return null;
+        return of(scene).stream()
+                .filter(node -> node.name.equals(name))
+                .findFirst()
+                .orElse(null);
     }
 
     private static LiveNode from(ManagedNode managedNode) {
         RedisNode node = managedNode.redisNode();
         return new LiveNode(managedNode.name(), node, node.inspector(), isActive(managedNode));
+    }
+
+    NodeView view() {
+        return node.view();
     }
 
     /** Returns true if this is the current process and run state of a node that is not down. */
@@ -59,7 +61,7 @@ record LiveNode(String name, RedisNode node, NodeInspector inspector, boolean is
     /** Returns the name of the node with an ID, or an ID prefix if that node is down. */
     static String nameOf(Scene scene, String id) {
         return of(scene).stream()
-                .filter(liveNode -> liveNode.node().view().id().equals(id))
+                .filter(liveNode -> liveNode.view().id().equals(id))
                 .findFirst()
                 .map(LiveNode::name)
                 .orElseGet(() -> "(" + id.substring(0, Math.min(SHORT_ID_CHARS, id.length())) + ")");

@@ -69,7 +69,6 @@ public record LossContract(
      * @return the contract
      */
     public static LossContract of(Duration nodeTimeout) {
-        Objects.requireNonNull(nodeTimeout, "nodeTimeout");
         return new LossContract(
                 nodeTimeout, DEFAULT_VALIDITY_FACTOR, DEFAULT_REPLICA_PING, Duration.ZERO, DEFAULT_SLACK);
     }

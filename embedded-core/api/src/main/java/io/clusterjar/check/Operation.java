@@ -72,10 +72,6 @@ public record Operation(
             List<String> result,
             long invokedNs,
             long returnedNs) {
-        Objects.requireNonNull(client, "client");
-        Objects.requireNonNull(key, "key");
-        Objects.requireNonNull(kind, "kind");
-        Objects.requireNonNull(result, "result");
         return new Operation(client, kind, key, argument, result, invokedNs, returnedNs, Outcome.OK, null);
     }
 
@@ -92,9 +88,6 @@ public record Operation(
      */
     public static Operation failed(
             String client, Kind kind, String key, @Nullable String argument, long invokedNs, long returnedNs) {
-        Objects.requireNonNull(client, "client");
-        Objects.requireNonNull(key, "key");
-        Objects.requireNonNull(kind, "kind");
         return new Operation(client, kind, key, argument, List.of(), invokedNs, returnedNs, Outcome.FAIL, null);
     }
 
@@ -109,9 +102,6 @@ public record Operation(
      * @return the operation
      */
     public static Operation unknown(String client, Kind kind, String key, @Nullable String argument, long invokedNs) {
-        Objects.requireNonNull(client, "client");
-        Objects.requireNonNull(key, "key");
-        Objects.requireNonNull(kind, "kind");
         return new Operation(client, kind, key, argument, List.of(), invokedNs, NEVER, Outcome.UNKNOWN, null);
     }
 

@@ -1,6 +1,7 @@
 package io.clusterjar.check;
 
 import io.clusterjar.engine.node.NodeInspector;
+import io.clusterjar.engine.node.NodeView;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.slot.SlotSet;
 import java.util.LinkedHashMap;
@@ -47,9 +48,8 @@ final class OwnershipInvariants {
             snapshots = new LinkedHashMap<>();
             for (LiveNode liveNode : all) {
                 RedisNode node = liveNode.node();
-                Snapshot now = new Snapshot(
-                        node.view().slotGeneration(),
-                        node.view().isMaster() ? node.view().configEpoch() : -1);
+                NodeView view = node.view();
+                Snapshot now = new Snapshot(view.slotGeneration(), view.isMaster() ? view.configEpoch() : -1);
                 snapshots.put(node, now);
                 if (!now.equals(before.get(node)) && node.view().isMaster()) {
                     claim(liveNode.name(), node);
@@ -58,22 +58,22 @@ final class OwnershipInvariants {
         }
 
         private void claim(String name, RedisNode node) {
-            if (node.inspector().bumpedEpoch() == node.view().configEpoch()) {
-                bumpedEpochs.add(node.view().configEpoch());
+            long epoch = node.view().configEpoch();
+            if (node.inspector().bumpedEpoch() == epoch) {
+                bumpedEpochs.add(epoch);
             }
-            if (bumpedEpochs.contains(node.view().configEpoch())) {
+            if (bumpedEpochs.contains(epoch)) {
                 return;
             }
             SlotSet own = node.view().ownSlots();
-            Map<String, SlotSet> claimants =
-                    claims.computeIfAbsent(node.view().configEpoch(), epoch -> new LinkedHashMap<>());
+            Map<String, SlotSet> claimants = claims.computeIfAbsent(epoch, key -> new LinkedHashMap<>());
             for (Map.Entry<String, SlotSet> other : claimants.entrySet()) {
                 int shared = other.getKey().equals(node.view().id()) ? -1 : firstShared(own, other.getValue());
                 if (shared >= 0) {
                     throw new InvariantViolation(
                             NAME,
                             "slot " + shared + " is claimed with epoch "
-                                    + node.view().configEpoch() + " by " + name + " and by "
+                                    + epoch + " by " + name + " and by "
                                     + LiveNode.nameOf(scene, other.getKey()));
                 }
             }
@@ -112,20 +112,13 @@ final class OwnershipInvariants {
             Map<Incarnation, Long> before = currentEpochs;
             currentEpochs = new LinkedHashMap<>();
             for (LiveNode liveNode : LiveNode.of(scene)) {
-                RedisNode node = liveNode.node();
-                Incarnation incarnation = new Incarnation(node, node.view().id());
-                currentEpochs.put(incarnation, node.view().currentEpoch());
-                requireMonotonic(
-                        liveNode,
-                        "currentEpoch",
-                        before.get(incarnation),
-                        node.view().currentEpoch());
-                if (node.view().isMaster()) {
-                    requireMonotonic(
-                            liveNode,
-                            "configEpoch",
-                            configEpochs.put(node.view().id(), node.view().configEpoch()),
-                            node.view().configEpoch());
+                NodeView view = liveNode.view();
+                Incarnation incarnation = new Incarnation(liveNode.node(), view.id());
+                currentEpochs.put(incarnation, view.currentEpoch());
+                requireMonotonic(liveNode, "currentEpoch", before.get(incarnation), view.currentEpoch());
+                if (view.isMaster()) {
+                    Long previous = configEpochs.put(view.id(), view.configEpoch());
+                    requireMonotonic(liveNode, "configEpoch", previous, view.configEpoch());
                 }
             }
         }
@@ -151,8 +144,8 @@ final class OwnershipInvariants {
         @Override
         public void onChange() {
             for (LiveNode liveNode : LiveNode.of(scene)) {
-                NodeInspector inspector = liveNode.node().inspector();
-                if (!liveNode.node().view().isMaster() || !inspector.clusterOk()) {
+                NodeInspector inspector = liveNode.inspector();
+                if (!liveNode.view().isMaster() || !inspector.clusterOk()) {
                     continue;
                 }
                 int owners = inspector.slotOwners();
@@ -202,7 +195,7 @@ final class OwnershipInvariants {
                 if (master != null
                         && !Objects.equals(
                                 node.inspector().fingerprint(),
-                                master.node().inspector().fingerprint())) {
+                                master.inspector().fingerprint())) {
                     throw new InvariantViolation(
                             NAME, liveNode.name() + " has different data from its master " + master.name());
                 }

@@ -45,8 +45,8 @@ final class ReplicationInvariants {
         private void compareAll(long periodMs) {
             List<LiveNode> all = liveNodes.get();
             for (LiveNode replica : all) {
-                LiveNode master = replica.node().view().masterLinkUp()
-                        ? LiveNode.findByAddress(all, replica.node().view().master())
+                LiveNode master = replica.view().masterLinkUp()
+                        ? LiveNode.findByAddress(all, replica.view().master())
                         : null;
                 if (master != null
                         && master.node().replicationId().equals(replica.node().replicationId())) {
@@ -56,8 +56,8 @@ final class ReplicationInvariants {
         }
 
         private void compare(LiveNode replica, LiveNode master, long periodMs) {
-            long replicaOffset = replica.node().view().offset();
-            long masterOffset = master.node().view().offset();
+            long replicaOffset = replica.view().offset();
+            long masterOffset = master.view().offset();
             if (replicaOffset > masterOffset) {
                 throw new InvariantViolation(
                         NAME,
@@ -104,7 +104,7 @@ final class ReplicationInvariants {
             }
             for (int i = 0; i < expired.length; i++) {
                 LiveNode liveNode = nodes.get(i);
-                long now = liveNode.node().view().isMaster()
+                long now = liveNode.view().isMaster()
                         ? NOT_A_REPLICA
                         : liveNode.inspector().expiredKeys();
                 if (expired[i] != NOT_A_REPLICA && now > expired[i]) {

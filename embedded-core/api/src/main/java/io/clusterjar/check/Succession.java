@@ -59,7 +59,6 @@ public record Succession(
      * @return the succession
      */
     public static Succession promotion(long atNs, String master, String replica, long offsetBytes) {
-        Objects.requireNonNull(master, "master");
         Objects.requireNonNull(replica, "replica");
         return new Succession(atNs, master, replica, offsetBytes, "", Duration.ZERO, false);
     }
@@ -72,7 +71,6 @@ public record Succession(
      * @return the succession
      */
     public static Succession emptyRestart(long atNs, String master) {
-        Objects.requireNonNull(master, "master");
         return new Succession(atNs, master, master, 0, "", Duration.ZERO, false);
     }
 

@@ -5,7 +5,6 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.StableEndpoint;
 import io.clusterjar.access.Handles;
-import io.clusterjar.internal.launch.ImportedSettings;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +59,7 @@ public record ConnectionInfo(
 
     /** Returns false if a configuration file or {@code tls(certificate, key, ca)} names the server certificate. */
     public static boolean certificateNamesHost(RedisDeployment deployment) {
-        return !ImportedSettings.hasCertificate(Handles.deployment(deployment).launcher());
+        return !Handles.deployment(deployment).imported().hasCertificate();
     }
 
     /** Returns the master that a Sentinel client asks for by default. */

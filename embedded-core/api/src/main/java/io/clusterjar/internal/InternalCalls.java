@@ -2,7 +2,6 @@ package io.clusterjar.internal;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
-import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.runtime.RuntimeClosedException;
 import java.util.function.Supplier;
@@ -40,10 +39,5 @@ public final class InternalCalls {
         return failure instanceof RuntimeClosedException
                 ? new DeploymentClosedException(message)
                 : new ClusterjarException(message, failure);
-    }
-
-    /** Runs an action while all nodes are suspended. */
-    public static void atSafepoint(Launcher launcher, Runnable action) {
-        run(() -> launcher.atSafepoint(action));
     }
 }

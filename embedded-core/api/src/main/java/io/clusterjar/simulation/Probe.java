@@ -28,7 +28,6 @@ public record Probe(String name) {
 
     /** Returns a probe for the named event. */
     public static Probe reached(String name) {
-        Objects.requireNonNull(name, "name");
         return new Probe(name);
     }
 }

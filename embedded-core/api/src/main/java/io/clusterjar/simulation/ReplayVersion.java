@@ -7,13 +7,13 @@ final class ReplayVersion {
     private ReplayVersion() {}
 
     /** Returns the running version, or {@code unreleased} if the classes are not in a jar. */
-    public static String current() {
+    static String current() {
         String version = ReplayLine.class.getPackage().getImplementationVersion();
         return version == null ? "unreleased" : version;
     }
 
     /** Returns a message suffix if another version printed the line, otherwise an empty string. */
-    public static String hint(ReplayLine line) {
+    static String hint(ReplayLine line) {
         return line.by().equals(current())
                 ? ""
                 : "; clusterjar " + line.by() + " printed the line, and this is " + current()

@@ -98,16 +98,13 @@ final class SeedRun implements Run, DeploymentListener {
      *
      * @param expected the line being replayed, if any
      */
-    public static SeedRun start(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
+    static SeedRun start(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
         settings.checkSteps(plan);
         RedisDeployment deployment = settings.spec.startStepped(seed);
         try {
-            Handles.deployment(deployment).launcher().keepReplayable();
-            Handles.deployment(deployment)
-                    .launcher()
-                    .runtime()
-                    .time()
-                    .skipIdleTime(false); // traces include every heartbeat
+            Launcher launcher = Handles.deployment(deployment).launcher();
+            launcher.keepReplayable();
+            launcher.runtime().time().skipIdleTime(false); // traces include every heartbeat
             return new SeedRun(settings, seed, plan, expected, deployment);
         } catch (RuntimeException | Error e) {
             deployment.close();
@@ -115,7 +112,7 @@ final class SeedRun implements Run, DeploymentListener {
         }
     }
 
-    public static SeedResult execute(SimulationSettings settings, long seed, FaultPlan plan) {
+    static SeedResult execute(SimulationSettings settings, long seed, FaultPlan plan) {
         SeedRun run = start(settings, seed, plan, null);
         RedisDeployment deployment = run.deployment;
         try (deployment) {
@@ -123,7 +120,7 @@ final class SeedRun implements Run, DeploymentListener {
         }
     }
 
-    public SeedResult play(Workload workload) {
+    SeedResult play(Workload workload) {
         runGuarded(() -> {
             settings.invariants.forEach(this::addWatch);
             executor.start(plan, settings.duration);
@@ -329,7 +326,7 @@ final class SeedRun implements Run, DeploymentListener {
 
     @Override
     public long nowMs() {
-        return (runtime.time().nowNs() - startNs) / 1_000_000;
+        return sinceStartNs() / 1_000_000;
     }
 
     @Override
@@ -395,7 +392,7 @@ final class SeedRun implements Run, DeploymentListener {
     public SimulatedThread thread(String name, SimulatedThread.Body body) {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(body, "body");
-        return settings.threadHandle.apply(threads.start(name, body));
+        return new SimulatedThread(threads.start(name, body));
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Distributes seeds to worker threads and collects their results. Thread-safe. */
 final class SeedSweep {
     /** The results of all seeds. */
-    public record Totals(long runs, List<SeedResult> failures, Map<String, Long> coverage, Duration simulated) {}
+    record Totals(long runs, List<SeedResult> failures, Map<String, Long> coverage, Duration simulated) {}
 
     private final SimulationSettings settings;
     private final Seeds seeds;
@@ -22,12 +22,12 @@ final class SeedSweep {
     private long done;
     private Duration simulated = Duration.ZERO;
 
-    public SeedSweep(SimulationSettings settings, Seeds seeds) {
+    SeedSweep(SimulationSettings settings, Seeds seeds) {
         this.settings = settings;
         this.seeds = seeds;
     }
 
-    public synchronized @Nullable Runnable next() {
+    synchronized @Nullable Runnable next() {
         if (nextIndex == seeds.count()) {
             return null;
         }
@@ -45,7 +45,7 @@ final class SeedSweep {
         settings.onProgress.accept(new Progress(done, seeds.count(), failures.size(), result));
     }
 
-    public synchronized Totals totals() {
+    synchronized Totals totals() {
         failures.sort(Comparator.comparingLong(SeedResult::seed));
         return new Totals(done, List.copyOf(failures), Collections.unmodifiableMap(new TreeMap<>(coverage)), simulated);
     }

@@ -8,9 +8,8 @@ import io.clusterjar.simulation.plan.FaultStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Shrinks a failure. Removes faults by delta debugging, then reduces durations, gaps, nodes, load and jitter. A
@@ -36,13 +35,11 @@ final class Shrinker {
         }
 
         Candidate with(Consumer<SimulationSettings> change) {
-            SimulationSettings changed = settings.copy();
-            change.accept(changed);
-            return new Candidate(changed, plan);
+            return new Candidate(settings.with(change), plan);
         }
     }
 
-    public Shrinker(SimulationSettings settings, SeedResult failure, int maxRuns) {
+    Shrinker(SimulationSettings settings, SeedResult failure, int maxRuns) {
         this.seed = failure.seed();
         this.signature = failure.violation()
                 .map(violation ->
@@ -55,8 +52,7 @@ final class Shrinker {
         this.result = failure;
     }
 
-    /** @param simulation creates the API object that runs the shrunk failure */
-    public Shrunk shrink(Function<SimulationSettings, Simulation> simulation) {
+    Shrunk shrink() {
         if (!tryCandidate(best, "")) {
             throw new IllegalArgumentException("seed=" + seed + " does not violate " + signature.invariant()
                     + " in this simulation: " + result.replayLine());
@@ -73,10 +69,11 @@ final class Shrinker {
             reduceLoad();
             removeJitter();
         } while (steps.size() > previousSteps && runs < maxRuns);
-        SimulationSettings minimal = best.settings.copy();
-        minimal.faults = best.plan;
-        minimal.seeds = Seeds.range(result.seed(), result.seed());
-        return new Shrunk(original, result, simulation.apply(minimal), runs, steps);
+        SimulationSettings minimal = best.settings.with(next -> {
+            next.faults = best.plan;
+            next.seeds = Seeds.range(seed, seed);
+        });
+        return new Shrunk(original, result, new Simulation(minimal), runs, steps);
     }
 
     /** Runs a candidate and keeps it if it fails in the same way. */
@@ -184,54 +181,23 @@ final class Shrinker {
     }
 
     private void shrinkCluster() {
-        repeat(settings -> settings.topology().replicasPerMaster() > 0
-                ? resized(
-                        settings,
-                        settings.topology().masters(),
-                        settings.topology().replicasPerMaster() - 1)
-                : Optional.empty());
-        repeat(settings -> settings.topology().masters() > 1
-                ? resized(
-                        settings,
-                        settings.topology().masters() - 1,
-                        settings.topology().replicasPerMaster())
-                : Optional.empty());
-    }
-
-    private static Optional<SimulationSettings> resized(
-            SimulationSettings settings, int masters, int replicasPerMaster) {
-        SimulationSettings smaller = settings.copy();
-        smaller.resize(masters, replicasPerMaster);
-        return Optional.of(smaller);
+        repeat(it -> it.spec.replicas() > 0, it -> it.resize(it.spec.masters(), it.spec.replicas() - 1));
+        repeat(it -> it.spec.masters() > 1, it -> it.resize(it.spec.masters() - 1, it.spec.replicas()));
     }
 
     private void reduceLoad() {
-        repeat(settings -> withLoad(settings, settings.clients / 2, settings.operations));
-        repeat(settings -> withLoad(settings, settings.clients - 1, settings.operations));
-        repeat(settings -> withLoad(settings, settings.clients, settings.operations / 2));
-        repeat(settings -> withLoad(settings, settings.clients, settings.operations - 1));
-    }
-
-    private static Optional<SimulationSettings> withLoad(SimulationSettings settings, int clients, int operations) {
-        if (clients < 1 || operations < 1) {
-            return Optional.empty();
-        }
-        SimulationSettings reduced = settings.copy();
-        reduced.clients = clients;
-        reduced.operations = operations;
-        return Optional.of(reduced);
+        repeat(it -> it.clients > 1, it -> it.clients /= 2);
+        repeat(it -> it.clients > 1, it -> it.clients--);
+        repeat(it -> it.operations > 1, it -> it.operations /= 2);
+        repeat(it -> it.operations > 1, it -> it.operations--);
     }
 
     /** Repeats a reduction while the failure persists. */
-    private void repeat(Function<SimulationSettings, Optional<SimulationSettings>> change) {
+    private void repeat(Predicate<SimulationSettings> possible, Consumer<SimulationSettings> change) {
         boolean found = true;
-        while (found) {
-            Optional<SimulationSettings> next = change.apply(best.settings);
-            found = next.isPresent()
-                    && tryCandidate(
-                            new Candidate(
-                                    next.get(), best.plan.within(next.get().topology())),
-                            next.get().size());
+        while (found && possible.test(best.settings)) {
+            SimulationSettings next = best.settings.with(change);
+            found = tryCandidate(new Candidate(next, best.plan.within(next.topology())), next.size());
         }
     }
 

@@ -6,7 +6,6 @@ import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.Timeline;
 import io.clusterjar.check.Invariant;
-import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.runtime.ParallelRunner;
@@ -47,7 +46,7 @@ public final class Simulation {
 
     private final SimulationSettings settings;
 
-    private Simulation(SimulationSettings settings) {
+    Simulation(SimulationSettings settings) {
         this.settings = settings;
     }
 
@@ -97,13 +96,11 @@ public final class Simulation {
             throw new IllegalArgumentException(
                     "A simulation uses simulated disks; remove directory(..) from the builder");
         }
-        return new Simulation(new SimulationSettings(spec, SimulatedThread::new));
+        return new Simulation(new SimulationSettings(spec));
     }
 
     private Simulation with(Consumer<SimulationSettings> change) {
-        SimulationSettings changed = settings.copy();
-        change.accept(changed);
-        return new Simulation(changed);
+        return new Simulation(settings.with(change));
     }
 
     /**
@@ -166,11 +163,7 @@ public final class Simulation {
      * @param duration 1 ms to 50 years
      */
     public Simulation duration(Duration duration) {
-        Objects.requireNonNull(duration, "duration");
-        if (TimeLimits.check("duration", duration).toMillis() < 1) {
-            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be 1ms or more");
-        }
-        return with(next -> next.duration = Duration.ofMillis(duration.toMillis()));
+        return with(next -> next.duration = TimeLimits.wholeMillis("duration", duration));
     }
 
     /**
@@ -285,34 +278,9 @@ public final class Simulation {
      * @throws IllegalArgumentException if the line is malformed or belongs to a different deployment or fault plan
      */
     public SeedResult replay(String line) {
-        Objects.requireNonNull(line, "line");
         try (PreparedRun prepared = prepare(line)) {
             return prepared.play(settings.workload);
         }
-    }
-
-    /** A parsed replay line, with the simulation and the plan that it selects. */
-    private record Replay(Simulation simulation, ReplayLine line, FaultPlan plan) {}
-
-    private Replay resolveReplay(String line) {
-        ReplayLine parsed = ReplayLine.parse(line);
-        Simulation simulation = resizedFor(parsed);
-        if (parsed.spec() != simulation.settings.specHash()) {
-            throw new IllegalArgumentException(
-                    "line=" + line + " belongs to a different deployment; this simulation has spec="
-                            + TextHash.hex(simulation.settings.specHash()) + ReplayVersion.hint(parsed));
-        }
-        FaultPlan plan = parsed.steps().orElseGet(() -> simulation.settings.plan(parsed.seed()));
-        if (plan.hash() != parsed.planHash() && parsed.steps().isPresent()) {
-            throw new IllegalArgumentException("line=" + line + " was changed: its steps hash to plan="
-                    + TextHash.hex(plan.hash()) + "; to run edited steps, use runSeed(seed, FaultPlan.parse(steps))");
-        }
-        if (plan.hash() != parsed.planHash()) {
-            throw new IllegalArgumentException(
-                    "line=" + line + " belongs to a different fault plan; for this seed the simulation generates plan="
-                            + TextHash.hex(plan.hash()) + ReplayVersion.hint(parsed) + "\n" + plan);
-        }
-        return new Replay(simulation, parsed, plan);
     }
 
     /**
@@ -323,7 +291,6 @@ public final class Simulation {
      * @throws IllegalArgumentException if the run passed, or this simulation does not reproduce the failure
      */
     public Shrunk shrink(SeedResult failure) {
-        Objects.requireNonNull(failure, "failure");
         return shrink(failure, MAX_SHRINKING_RUNS);
     }
 
@@ -337,7 +304,7 @@ public final class Simulation {
         if (maxRuns < 1) {
             throw new IllegalArgumentException("maxRuns=" + maxRuns + " must be 1 or more");
         }
-        return new Shrinker(settingsOf(failure), failure, maxRuns).shrink(Simulation::new);
+        return new Shrinker(settingsOf(failure), failure, maxRuns).shrink();
     }
 
     /**
@@ -357,11 +324,11 @@ public final class Simulation {
 
     /** Returns the settings with the duration and size of the given run, which may have been shrunk. */
     private SimulationSettings settingsOf(SeedResult result) {
-        return resizedFor(ReplayLine.parse(result.replayLine())).settings;
+        return resizedFor(ReplayLine.parse(result.replayLine()));
     }
 
-    private Simulation resizedFor(ReplayLine line) {
-        return duration(line.duration()).with(next -> next.size(line.size()));
+    private SimulationSettings resizedFor(ReplayLine line) {
+        return duration(line.duration()).settings.with(next -> next.size(line.size()));
     }
 
     /** Starts the deployment for a seed. The caller plays the run with its own workload, then closes it. */
@@ -376,9 +343,24 @@ public final class Simulation {
      * @throws IllegalArgumentException in the same cases as {@link #replay}
      */
     public PreparedRun prepare(String line) {
-        Objects.requireNonNull(line, "line");
-        Replay replay = resolveReplay(line);
-        return new PreparedRun(SeedRun.start(replay.simulation.settings, replay.line.seed(), replay.plan, replay.line));
+        ReplayLine parsed = ReplayLine.parse(Objects.requireNonNull(line, "line"));
+        SimulationSettings resized = resizedFor(parsed);
+        if (parsed.spec() != resized.specHash()) {
+            throw new IllegalArgumentException(
+                    "line=" + line + " belongs to a different deployment; this simulation has spec="
+                            + TextHash.hex(resized.specHash()) + ReplayVersion.hint(parsed));
+        }
+        FaultPlan plan = parsed.steps().orElseGet(() -> resized.plan(parsed.seed()));
+        if (plan.hash() != parsed.planHash() && parsed.steps().isPresent()) {
+            throw new IllegalArgumentException("line=" + line + " was changed: its steps hash to plan="
+                    + TextHash.hex(plan.hash()) + "; to run edited steps, use runSeed(seed, FaultPlan.parse(steps))");
+        }
+        if (plan.hash() != parsed.planHash()) {
+            throw new IllegalArgumentException(
+                    "line=" + line + " belongs to a different fault plan; for this seed the simulation generates plan="
+                            + TextHash.hex(plan.hash()) + ReplayVersion.hint(parsed) + "\n" + plan);
+        }
+        return new PreparedRun(SeedRun.start(resized, parsed.seed(), plan, parsed));
     }
 
     /** Returns the fault plan for a seed. */

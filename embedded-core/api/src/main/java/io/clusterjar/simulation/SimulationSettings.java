@@ -5,7 +5,6 @@ import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.internal.fault.spec.FaultTable;
 import io.clusterjar.internal.fault.spec.Target;
-import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -16,30 +15,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** The configuration of a simulation. Never modified once shared. */
 final class SimulationSettings implements Cloneable {
-    /** Wraps a thread in its API type, whose constructor is not public. */
-    final Function<SimThread, SimulatedThread> threadHandle;
 
-    public DeploymentSpec spec;
+    DeploymentSpec spec;
     private long specHash;
-    public FaultSource faults = FaultPlan.NONE;
-    public Workload workload = Workload.NONE;
-    public List<Invariant> invariants = List.of();
-    public Set<Probe> probes = Set.of();
-    public Duration duration = Duration.ofSeconds(60);
-    public Duration convergence;
-    public int clients = 1;
-    public int operations = 100;
-    public Seeds seeds = Seeds.range(1, 1);
-    public int parallelism = 1;
-    public boolean endsWithThreads;
-    public Consumer<Progress> onProgress = progress -> {};
+    FaultSource faults = FaultPlan.NONE;
+    Workload workload = Workload.NONE;
+    List<Invariant> invariants = List.of();
+    Set<Probe> probes = Set.of();
+    Duration duration = Duration.ofSeconds(60);
+    Duration convergence;
+    int clients = 1;
+    int operations = 100;
+    Seeds seeds = Seeds.range(1, 1);
+    int parallelism = 1;
+    boolean endsWithThreads;
+    Consumer<Progress> onProgress = progress -> {};
 
-    public SimulationSettings(DeploymentSpec spec, Function<SimThread, SimulatedThread> threadHandle) {
-        this.threadHandle = threadHandle;
+    SimulationSettings(DeploymentSpec spec) {
         this.spec = spec;
         this.specHash = TextHash.of(spec.toString());
         // Sentinels retry a failover after two failover timeouts, and repoint a stray replica after another one.
@@ -49,12 +44,12 @@ final class SimulationSettings implements Cloneable {
                 .plus(sentinelDelays);
     }
 
-    public Topology topology() {
+    Topology topology() {
         return new Topology(
                 spec.masters(), spec.replicas(), spec.nodeTimeout().toMillis(), spec.isCluster(), spec.sentinels());
     }
 
-    public long specHash() {
+    long specHash() {
         return specHash;
     }
 
@@ -70,17 +65,17 @@ final class SimulationSettings implements Cloneable {
     }
 
     /** Validates the plan against the duration. This is deferred because they can be set in either order. */
-    public void check() {
+    void check() {
         if (faults instanceof FaultPlan plan) {
             plan.check(duration);
         }
     }
 
-    public FaultPlan plan(long seed) {
+    FaultPlan plan(long seed) {
         return faults.plan(seed, topology(), duration);
     }
 
-    public ReplayLine replayLine(long seed, FaultPlan plan, long trace) {
+    ReplayLine replayLine(long seed, FaultPlan plan, long trace) {
         boolean generatedFromSeed = plan(seed).equals(plan);
         return new ReplayLine(
                 ReplayVersion.current(),
@@ -94,13 +89,13 @@ final class SimulationSettings implements Cloneable {
     }
 
     /** Returns {@code <masters>x<replicas per master>:<clients>x<operations per client>}. */
-    public String size() {
+    String size() {
         Topology topology = topology();
         return topology.masters() + "x" + topology.replicasPerMaster() + ":" + clients + "x" + operations;
     }
 
     /** Applies a size in the format of {@link #size()}. */
-    public void size(String text) {
+    void size(String text) {
         if (!text.matches("\\d{1,9}x\\d{1,9}:\\d{1,9}x\\d{1,9}")) {
             throw new IllegalArgumentException("size=" + text + " must have the form 3x1:1x100");
         }
@@ -119,9 +114,12 @@ final class SimulationSettings implements Cloneable {
         }
     }
 
-    public SimulationSettings copy() {
+    /** Returns a copy to which {@code change} has been applied. */
+    SimulationSettings with(Consumer<SimulationSettings> change) {
         try {
-            return (SimulationSettings) clone();
+            SimulationSettings copy = (SimulationSettings) clone();
+            change.accept(copy);
+            return copy;
         } catch (CloneNotSupportedException e) {
             throw new AssertionError(e);
         }

@@ -16,7 +16,7 @@ final class TimelineFiles {
     private final CallSite callSite;
 
     /** The class and method that ran a simulation. */
-    public record CallSite(String type, String method) {
+    record CallSite(String type, String method) {
         /** Replaces characters that Windows forbids in file names. Constructors and Kotlin functions have them. */
         public CallSite {
             method = method.replaceAll("[<>:\"/\\\\|?*]", "_");
@@ -39,7 +39,7 @@ final class TimelineFiles {
         }
     }
 
-    public TimelineFiles(SimulationSettings settings, CallSite callSite) {
+    TimelineFiles(SimulationSettings settings, CallSite callSite) {
         this.settings = settings;
         this.callSite = callSite;
     }
@@ -50,7 +50,7 @@ final class TimelineFiles {
      * @param errors collects any exceptions
      * @return lines for the failure message; empty if timeline files are disabled
      */
-    public String write(SeedResult failure, List<Throwable> errors) {
+    String write(SeedResult failure, List<Throwable> errors) {
         if (!TimelineReports.isEnabled()) {
             return "";
         }
@@ -84,7 +84,7 @@ final class TimelineFiles {
      *
      * @param remarks receives a line if the repeated run differs from the original
      */
-    public static Timeline timelineOf(SimulationSettings settings, SeedResult original, StringBuilder remarks) {
+    static Timeline timelineOf(SimulationSettings settings, SeedResult original, StringBuilder remarks) {
         SeedRun run = SeedRun.start(settings, original.seed(), original.plan(), null);
         try (RedisDeployment deployment = run.deployment()) {
             SeedResult repeated = run.play(settings.workload);

@@ -166,7 +166,7 @@ class SimulationTimelineTest {
                 .workload(run -> run.fail("lost", "it"))
                 .runSeed(1, FaultPlan.parse("@1+1 crash node-3"));
         SimulationSettings smaller =
-                new SimulationSettings(EmbeddedCluster.builder().masters(1).spec(), SimulatedThread::new);
+                new SimulationSettings(EmbeddedCluster.builder().masters(1).spec());
         List<Throwable> errors = new ArrayList<>();
 
         String message = new TimelineFiles(smaller, TimelineFiles.CallSite.ofCaller()).write(failure, errors);

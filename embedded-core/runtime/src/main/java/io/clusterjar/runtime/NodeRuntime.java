@@ -164,12 +164,10 @@ public abstract class NodeRuntime implements AutoCloseable {
 
     /** Returns the named client view, creating it and its ports if necessary. Its endpoint is {@code client:name}. */
     public final ViewPorts view(String name) {
-        ViewPorts[] found = new ViewPorts[1];
-        atSafepoint(() -> {
+        return callAtSafepoint(() -> {
             ViewPorts view = views.get(name);
-            found[0] = view != null ? view : open(new ViewPorts(this, name));
+            return view != null ? view : open(new ViewPorts(this, name));
         });
-        return found[0];
     }
 
     private ViewPorts open(ViewPorts view) {
@@ -210,6 +208,13 @@ public abstract class NodeRuntime implements AutoCloseable {
      * @throws RuntimeClosedException if the runtime is closed before or during the call
      */
     public abstract void atSafepoint(Runnable action);
+
+    /** Like {@link #atSafepoint}, but returns the result of {@code action}. */
+    public final <T> T callAtSafepoint(Supplier<T> action) {
+        List<T> result = new ArrayList<>(1);
+        atSafepoint(() -> result.add(action.get()));
+        return result.get(0);
+    }
 
     /**
      * Runs {@code action} on the node's loop, even if the node is paused, and returns its result or rethrows its

@@ -58,13 +58,11 @@ public final class ClientViews implements Resettable {
 
     /** Closes the ports of a view and removes it, unless it was already removed. */
     public void remove(View view) {
-        if (!deployment.launcher().isClosed()) {
-            deployment.atSafepoint(() -> {
-                if (views.remove(view.name(), view)) {
-                    view.ports.close();
-                }
-            });
-        }
+        deployment.atSafepoint(() -> {
+            if (views.remove(view.name(), view)) {
+                view.ports.close();
+            }
+        });
     }
 
     @Override

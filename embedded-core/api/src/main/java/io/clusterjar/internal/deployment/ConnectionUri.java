@@ -1,7 +1,6 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.managed.EndpointRecord;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +38,7 @@ final class ConnectionUri {
             return "";
         }
         // redis-cli sends an empty user name as it is, and the server rejects it.
-        String user = ImportedSettings.username(deployment.launcher());
+        String user = deployment.imported().username();
         return encode(user.isEmpty() ? "default" : user) + ":"
                 + encode(deployment.launcher().password()) + "@";
     }

@@ -5,6 +5,7 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.engine.config.ImportedFiles;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
@@ -50,7 +51,7 @@ public final class Deployment {
     public Deployment(Launcher launcher, Function<Deployment, DeploymentTopology> topologyOf) {
         this.launcher = launcher;
         serverRegistry = new ServerRegistry(this);
-        faultRegistry = new FaultRegistry(launcher);
+        faultRegistry = new FaultRegistry(this);
         nodeController = new NodeController(this);
         views = new ClientViews(this);
         clock = new DefaultClusterClock(this, launcher.runtime().time());
@@ -60,9 +61,11 @@ public final class Deployment {
     /** Starts the control plane, if there are options for one, and waits until clients can use the deployment. */
     public void start(@Nullable ManagedOptions managed) {
         if (managed != null) {
-            ControlPlane control = ControlPlane.start(launcher, managed, topology.isCluster());
-            controlPlane = control;
-            addResettable(control);
+            launcher.atSafepoint(() -> {
+                ControlPlane control = ControlPlane.start(launcher, managed, topology.isCluster());
+                controlPlane = control;
+                addResettable(control);
+            });
         }
         awaitReady();
     }
@@ -194,10 +197,21 @@ public final class Deployment {
         return control == null ? List.of() : control.endpoints();
     }
 
+    /** Returns the master that the managed failover has chosen, or null without one. Call it at a safepoint. */
+    public @Nullable Server managedMaster() {
+        ControlPlane control = controlPlane;
+        return control != null && control.managesFailover() ? serverRegistry.serverOf(control.master()) : null;
+    }
+
     // ---- state
 
     public String name() {
         return launcher.name();
+    }
+
+    /** Returns what the first node has taken from the user's configuration and ACL files. */
+    public ImportedFiles imported() {
+        return launcher.nodes().get(0).definition().config().imported();
     }
 
     public NodeEngine engine() {
@@ -286,14 +300,12 @@ public final class Deployment {
 
     /** Runs an action that changes the deployment while all nodes are suspended. */
     public void atSafepoint(Runnable action) {
-        InternalCalls.atSafepoint(launcher, action);
+        InternalCalls.run(() -> launcher.atSafepoint(action));
     }
 
     /** Like {@link #atSafepoint}, for an action with a result. */
     public <T> T callAtSafepoint(Supplier<T> action) {
-        List<T> result = new ArrayList<>(1);
-        atSafepoint(() -> result.add(action.get()));
-        return result.get(0);
+        return InternalCalls.call(() -> launcher.runtime().callAtSafepoint(action));
     }
 
     // ---- reset

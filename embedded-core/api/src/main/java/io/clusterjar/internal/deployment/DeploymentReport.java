@@ -115,9 +115,7 @@ public final class DeploymentReport {
         FaultRegistry registry = deployment.faultRegistry();
         List<String> all = new ArrayList<>();
         deployment.launcher().ifOpen(() -> {
-            registry.active().stream()
-                    .filter(entry -> entry.target().isNetwork())
-                    .forEach(entry -> all.add(entry.fault().description()));
+            all.addAll(registry.describeNetwork());
             registry.active().stream()
                     .filter(entry -> !entry.target().isNetwork() && entry.target() != Target.MIGRATION)
                     .forEach(entry -> all.add(entry.fault().description()));

@@ -49,9 +49,8 @@ public final class SentinelView {
     }
 
     public Optional<Server> masterNamed(String master) {
-        Function<SentinelStateMachine, Optional<InstanceAddress>> function =
-                stateMachine -> Optional.ofNullable(stateMachine.master(master)).map(MonitoredMaster::currentAddress);
-        return query(function, Optional.empty()).map(this::nodeAt);
+        return queryMaster(
+                master, monitored -> Optional.ofNullable(nodeAt(monitored.currentAddress())), Optional.empty());
     }
 
     private @Nullable Server nodeAt(InstanceAddress address) {

@@ -136,16 +136,8 @@ public final class Server {
         }
     }
 
-    public Fault pause() {
-        return deployment.nodeController().pause(this);
-    }
-
     public Fault crash(CrashMode mode) {
         return deployment.nodeController().crash(this, mode);
-    }
-
-    public void stop() {
-        deployment.nodeController().stop(this);
     }
 
     public void restart() {

@@ -39,13 +39,11 @@ public final class StandaloneTopology extends DeploymentTopology {
 
     @Override
     public @Nullable Server masterOrNull(String key) {
-        ControlPlane control = deployment.controlPlane();
-        if (control != null && control.managesFailover()) { // an isolated old master still reports its role
-            Server master = deployment.serverRegistry().serverOf(control.master());
+        Server master = deployment.managedMaster();
+        if (master != null) { // an isolated old master still reports its role
             return master.isRunning() && master.isMaster() ? master : null;
         }
-        return nodes().stream()
-                .filter(Server::isRunning)
+        return deployment.runningNodes().stream()
                 .filter(Server::isMaster)
                 .findFirst()
                 .orElse(null);
@@ -90,18 +88,14 @@ public final class StandaloneTopology extends DeploymentTopology {
 
     /** Returns false while a managed failover has yet to reconfigure a running node. */
     private boolean followManagedMaster() {
-        ControlPlane control = deployment.controlPlane();
-        if (control == null || !control.managesFailover()) {
-            return true;
-        }
-        Server master = deployment.serverRegistry().serverOf(control.master());
-        return nodes().stream().allMatch(node -> node == master || !node.isRunning() || node.isLinkedTo(master));
+        Server master = deployment.managedMaster();
+        return master == null
+                || deployment.runningNodes().stream().allMatch(node -> node == master || node.isLinkedTo(master));
     }
 
     /** A group consists of an initial master and its initial replicas. */
     private boolean everyGroupHasRunningNode() {
-        long groups = nodes().stream()
-                .filter(Server::isRunning)
+        long groups = deployment.runningNodes().stream()
                 .mapToInt(node -> shape.groupOf(node.managedNode().index()))
                 .distinct()
                 .count();

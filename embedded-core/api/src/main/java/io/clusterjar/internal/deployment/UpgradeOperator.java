@@ -39,24 +39,23 @@ public final class UpgradeOperator {
     /** Throws unless the upgrade can proceed without restarting the only copy of any data. */
     public void checkPreconditions() {
         if (cluster.clock().isFrozen()) {
-            throw failure("the clock is frozen. Unfreeze it first", null);
+            throw failure("the clock is frozen. Unfreeze it first");
         }
         for (Server node : cluster.nodes()) {
             if (!node.isRunning()) {
-                throw failure(node.name() + " is " + node.stateText() + ". Restart or resume it first", null);
+                throw failure(node.name() + " is " + node.stateText() + ". Restart or resume it first");
             }
             node.managedNode().version().checkProfile(Versions.profileOf(version));
             if (launcher.query(
                     () -> node.managedNode().hasOpenSlots() || node.inspector().isMigratingAtomically())) {
-                throw failure(node.name() + " is migrating slots. Complete the migration first", null);
+                throw failure(node.name() + " is migrating slots. Complete the migration first");
             }
         }
         for (Server master : oldMasters()) {
             if (cluster.replicasOf(master).isEmpty() && (!master.slots().isEmpty() || master.keyCount() > 0)) {
                 throw failure(
                         master.name() + " has no replica to fail over to. Configure replicas = 1, call addReplica(..),"
-                                + " or enable persistence and use restartAs(..)",
-                        null);
+                                + " or enable persistence and use restartAs(..)");
             }
         }
     }
@@ -87,7 +86,7 @@ public final class UpgradeOperator {
         }
         Server master = replica.master()
                 .filter(Server::isRunning)
-                .orElseThrow(() -> failure(replica.name() + " is not the replica of a running master", null));
+                .orElseThrow(() -> failure(replica.name() + " is not the replica of a running master"));
         ServerVersion old = replica.version();
         long syncLimit = launcher.query(() -> fullSyncs(master)) + MAX_FULL_SYNCS;
         restart(replica);
@@ -101,14 +100,12 @@ public final class UpgradeOperator {
             replica.restartAs(old);
             await(() -> isInSync(replica, master), STEP_TIMEOUT);
         }
-        throw failure(
-                replica.name() + " cannot replicate from " + master.name() + " ("
-                        + master.version().id()
-                        + "): the full synchronisation did not complete. Either " + version.id()
-                        + " cannot load that master's snapshots, or a fault interrupted it. " + replica.name()
-                        + " now runs " + replica.version().id() + ", and " + master.name() + " is unchanged\n"
-                        + cluster.summary(),
-                null);
+        throw failure(replica.name() + " cannot replicate from " + master.name() + " ("
+                + master.version().id()
+                + "): the full synchronisation did not complete. Either " + version.id()
+                + " cannot load that master's snapshots, or a fault interrupted it. " + replica.name()
+                + " now runs " + replica.version().id() + ", and " + master.name() + " is unchanged\n"
+                + cluster.summary());
     }
 
     /** Restarts a node as the new version, or as its old version if it cannot read its files. */
@@ -134,17 +131,14 @@ public final class UpgradeOperator {
     public void failOver(Server master) {
         List<Server> replicas = cluster.replicasOf(master);
         replicas.forEach(this::upgradeReplica);
-        Server successor = replicas.stream()
-                .findFirst()
-                .orElseThrow(() -> failure(master.name() + " has no running replica", null));
+        Server successor =
+                replicas.stream().findFirst().orElseThrow(() -> failure(master.name() + " has no running replica"));
         require(successor.name() + " is in sync with " + master.name(), () -> isInSync(successor, master));
         require(successor.name() + " has reconnected to the cluster bus", () -> isConnected(successor));
         for (int attempt = 0; !successor.isMaster(); attempt++) {
             if (attempt == MAX_FAILOVER_ATTEMPTS) {
-                throw failure(
-                        successor.name() + " did not replace " + master.name() + " in " + attempt
-                                + " manual failovers\n" + cluster.summary(),
-                        null);
+                throw failure(successor.name() + " did not replace " + master.name() + " in " + attempt
+                        + " manual failovers\n" + cluster.summary());
             }
             requireAllWrites(successor, master);
             var unused = successor.administer("CLUSTER", "FAILOVER");
@@ -167,31 +161,29 @@ public final class UpgradeOperator {
             throw failure(
                     "promoting " + replica.name() + " (" + replica.version().id() + ") would lose writes, because it"
                             + " could not execute " + failed + " replicated command(s) of " + master.name() + " ("
-                            + master.version().id() + ")\n" + cluster.summary(),
-                    null);
+                            + master.version().id() + ")\n" + cluster.summary());
         }
     }
 
     /** A vote is lost if the voter has no link to the candidate yet, and the next election is a minute later. */
     private boolean isConnected(Server node) {
         return node.isRunning()
-                && cluster.nodes().stream()
-                        .filter(Server::isRunning)
+                && cluster.runningNodes().stream()
                         .allMatch(other -> other.inspector().hasBusLinkTo(node.id())
                                 && node.inspector().hasBusLinkTo(other.id()));
     }
 
     private boolean allKnowRoleOf(Server node) {
         return node.isRunning()
-                && cluster.nodes().stream().filter(Server::isRunning).allMatch(other -> other.inspector()
-                        .knowsRoleOf(node.inspector()));
+                && cluster.runningNodes().stream()
+                        .allMatch(other -> other.inspector().knowsRoleOf(node.inspector()));
     }
 
     /** Restarts the masters that have neither slots nor keys, and therefore need no failover. */
     public void upgradeEmptyMasters() {
         for (Server master : oldMasters()) {
             if (!master.slots().isEmpty() || master.keyCount() > 0) {
-                throw failure(master.name() + " became a master during the upgrade. Repeat the call", null);
+                throw failure(master.name() + " became a master during the upgrade. Repeat the call");
             }
             restart(master);
             require(master.name() + " has rejoined the cluster", master::isClusterOk);
@@ -200,15 +192,17 @@ public final class UpgradeOperator {
 
     private void require(String description, BooleanSupplier condition) {
         if (!await(condition, STEP_TIMEOUT)) {
-            throw failure(
-                    "timed out after " + Durations.format(STEP_TIMEOUT) + " waiting until " + description + "\n"
-                            + cluster.summary(),
-                    null);
+            throw failure("timed out after " + Durations.format(STEP_TIMEOUT) + " waiting until " + description + "\n"
+                    + cluster.summary());
         }
     }
 
     private boolean await(BooleanSupplier condition, Duration timeout) {
         return cluster.await().atMost(timeout).tryUntil(condition);
+    }
+
+    private ClusterjarException failure(String reason) {
+        return failure(reason, null);
     }
 
     private ClusterjarException failure(String reason, @Nullable Throwable cause) {

@@ -2,11 +2,12 @@ package io.clusterjar.internal.fault;
 
 import io.clusterjar.ActiveFault;
 import io.clusterjar.Fault;
-import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.timeline.TimelineRecorder;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;
 import java.util.ArrayList;
@@ -55,14 +56,16 @@ public final class FaultRegistry {
         }
     }
 
+    private final Deployment deployment;
     private final Launcher launcher;
     /** Oldest first. Some faults may be inactive, such as the pause of a node that has exited. */
     private volatile List<Entry> entries = List.of();
 
     private long lastId;
 
-    public FaultRegistry(Launcher launcher) {
-        this.launcher = launcher;
+    public FaultRegistry(Deployment deployment) {
+        this.deployment = deployment;
+        this.launcher = deployment.launcher();
     }
 
     Launcher launcher() {
@@ -75,28 +78,27 @@ public final class FaultRegistry {
      * @param injection returns the fault; must change nothing if it throws
      */
     public <T extends Fault> T inject(FaultValue value, @Nullable Links links, Supplier<T> injection) {
-        List<T> injected = new ArrayList<>(1);
-        InternalCalls.atSafepoint(launcher, () -> {
-            launcher.recorder().setNextFaultId(links == null ? 0 : lastId + 1);
+        TimelineRecorder recorder = launcher.recorder();
+        return deployment.callAtSafepoint(() -> {
+            T injected;
+            recorder.setNextFaultId(links == null ? 0 : lastId + 1);
             try {
-                injected.add(injection.get());
+                injected = injection.get();
             } finally {
-                launcher.recorder().setNextFaultId(0);
+                recorder.setNextFaultId(0);
             }
-            Entry entry = new Entry(
-                    ++lastId, value, injected.get(0), links, launcher.recorder().nowNs());
+            Entry entry = new Entry(++lastId, value, injected, links, recorder.nowNs());
             List<Entry> all = new ArrayList<>(entries);
             all.add(entry);
             entries = all;
-            launcher.recorder()
-                    .faultHistory()
+            recorder.faultHistory()
                     .onInjected(
                             new RecordedFault(entry.fault),
                             entry.target() == Target.CLUSTER_CLOCK ? 0 : entry.id,
                             entry.sideA(),
-                            launcher.recorder().sinceStartNs());
+                            recorder.sinceStartNs());
+            return injected;
         });
-        return injected.get(0);
     }
 
     /** Unregisters a fault without healing it. Must be called at a safepoint. */
@@ -136,6 +138,14 @@ public final class FaultRegistry {
         return active;
     }
 
+    /** Returns the descriptions of the active network faults, oldest first. */
+    public List<String> describeNetwork() {
+        return active().stream()
+                .filter(entry -> entry.target().isNetwork())
+                .map(entry -> entry.fault.description())
+                .toList();
+    }
+
     /** Heals request faults, then all link and message faults together, then TCP faults. Called at a safepoint. */
     public void healNetwork() {
         activeOn(Target.REQUESTS).forEach(Fault::close);
@@ -160,7 +170,7 @@ public final class FaultRegistry {
 
     /** Heals any fault of this kind and returns an inactive fault, for callers that set the default value. */
     public Fault clear(FaultValue value, @Nullable Server node, Runnable heal) {
-        InternalCalls.atSafepoint(launcher, () -> {
+        deployment.atSafepoint(() -> {
             heal.run();
             unregister(value.kind(), node);
         });

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.findings;
 
+import io.clusterjar.SlotRange;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.recording.Lineage;
 import io.clusterjar.engine.recording.NodeHistory;
@@ -13,7 +14,6 @@ import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.OutsideNodes;
-import io.clusterjar.internal.managed.ControlPlane;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,11 +43,8 @@ final class Holders {
             online = history.isOnline();
             authoritative = history.isAuthoritative();
             copies = history.copies();
-            for (String range : status.master() ? status.slots() : List.<String>of()) {
-                int dash = range.indexOf('-');
-                slots.set(
-                        Integer.parseInt(dash < 0 ? range : range.substring(0, dash)),
-                        Integer.parseInt(range.substring(dash + 1)));
+            if (status.master()) {
+                status.slots().stream().map(SlotRange::parse).forEach(range -> slots.set(range.first(), range.last()));
             }
         }
 
@@ -108,10 +105,8 @@ final class Holders {
                     .masterNames()
                     .forEach(name -> addElected(deployment.topology().sentinels(), name));
         }
-        ControlPlane control = deployment.controlPlane();
-        Holder managedMaster = control != null && control.managesFailover()
-                ? find(control.master().name())
-                : null;
+        Server chosen = deployment.managedMaster();
+        Holder managedMaster = chosen == null ? null : find(chosen.name());
         managed = managedMaster != null;
         if (managedMaster != null) {
             elected.add(managedMaster);

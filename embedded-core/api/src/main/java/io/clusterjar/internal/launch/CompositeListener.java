@@ -1,13 +1,15 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.check.ClusterListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Forwards each event to a deployment's listeners in registration order. Allocates nothing while there are none.
- * Modified at safepoints only.
+ * Forwards each event to a deployment's listeners in registration order. Frequent events allocate nothing while there
+ * are none. Modified at safepoints only.
  */
-final class CompositeListener implements DeploymentListener {
+final class CompositeListener {
     private volatile DeploymentListener[] listeners = {};
 
     /** Adds a listener and removes expired ones. */
@@ -18,85 +20,38 @@ final class CompositeListener implements DeploymentListener {
         listeners = all.toArray(new DeploymentListener[0]);
     }
 
-    @Override
-    public void onChange(String node) {
+    void onChange(String node) {
         for (DeploymentListener listener : listeners) {
             listener.onChange(node);
         }
     }
 
-    @Override
-    public void onEvent(String node, String event) {
+    void onEvent(String node, String event) {
         for (DeploymentListener listener : listeners) {
             listener.dispatch(target -> target.onEvent(node, event));
         }
     }
 
-    @Override
-    public void onVote(String voter, String candidateId, long epoch) {
+    /** Delivers any other event of {@link ClusterListener}. */
+    void dispatch(Consumer<ClusterListener> event) {
         for (DeploymentListener listener : listeners) {
-            listener.dispatch(target -> target.onVote(voter, candidateId, epoch));
+            listener.dispatch(event);
         }
     }
 
-    @Override
-    public void onElectionStarted(String node, long epoch, int rank) {
-        for (DeploymentListener listener : listeners) {
-            listener.dispatch(target -> target.onElectionStarted(node, epoch, rank));
-        }
-    }
-
-    @Override
-    public void onElected(String node, long epoch, int votes) {
-        for (DeploymentListener listener : listeners) {
-            listener.dispatch(target -> target.onElected(node, epoch, votes));
-        }
-    }
-
-    @Override
-    public void onLeaderVote(String node, String master, String leaderId, long epoch) {
-        for (DeploymentListener listener : listeners) {
-            listener.dispatch(target -> target.onLeaderVote(node, master, leaderId, epoch));
-        }
-    }
-
-    @Override
-    public void onLeader(String node, String master, long epoch, boolean forced) {
-        for (DeploymentListener listener : listeners) {
-            listener.dispatch(target -> target.onLeader(node, master, epoch, forced));
-        }
-    }
-
-    @Override
-    public void onPromoted(String node, String master, String address, long epoch) {
-        for (DeploymentListener listener : listeners) {
-            listener.dispatch(target -> target.onPromoted(node, master, address, epoch));
-        }
-    }
-
-    @Override
-    public void onMasterSwitched(String node, String master, String address, long epoch) {
-        for (DeploymentListener listener : listeners) {
-            listener.dispatch(target -> target.onMasterSwitched(node, master, address, epoch));
-        }
-    }
-
-    @Override
-    public void onSentinelEvent(String node, String event, String message) {
+    void onSentinelEvent(String node, String event, String message) {
         for (DeploymentListener listener : listeners) {
             listener.onSentinelEvent(node, event, message);
         }
     }
 
-    @Override
-    public void onScript(String node, List<String> args) {
+    void onScript(String node, List<String> args) {
         for (DeploymentListener listener : listeners) {
             listener.onScript(node, args);
         }
     }
 
-    @Override
-    public void onFailure(String node, Throwable failure) {
+    void onFailure(String node, Throwable failure) {
         for (DeploymentListener listener : listeners) {
             listener.onFailure(node, failure);
         }

@@ -48,6 +48,23 @@ public record DeploymentRecord(String directory, String description, List<Intege
                     at < 0 ? "" : rest.substring(at + AT.length()));
         }
 
+        /** Returns the group's first master that was running, or else the first that was down. */
+        static int lastMaster(List<Integer> group, List<SavedRole> roles) {
+            int down = group.get(0);
+            boolean found = false;
+            for (int node : group) {
+                SavedRole role = node < roles.size() ? roles.get(node) : new SavedRole(null, true);
+                if (role.master() == null && !role.down()) {
+                    return node;
+                }
+                if (role.master() == null && !found) {
+                    down = node;
+                    found = true;
+                }
+            }
+            return down;
+        }
+
         @Override
         public String toString() {
             String role = master == null ? "master" : REPLICA_OF + master;

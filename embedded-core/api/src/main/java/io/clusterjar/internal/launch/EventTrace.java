@@ -24,11 +24,11 @@ final class EventTrace implements InstanceTrace {
 
     private final TimelineRecorder recorder;
     private final TimelineLane node;
-    private final DeploymentListener listener;
+    private final CompositeListener listener;
     private final Launcher launcher;
     private final RepeatedWarnings warnings = new RepeatedWarnings();
 
-    EventTrace(Launcher launcher, TimelineLane node, DeploymentListener listener) {
+    EventTrace(Launcher launcher, TimelineLane node, CompositeListener listener) {
         this.launcher = launcher;
         this.recorder = launcher.recorder();
         this.node = node;
@@ -120,14 +120,14 @@ final class EventTrace implements InstanceTrace {
     @Override
     public void onElectionStarted(long epoch, int rank, long offset) {
         notifyEvent("election-started");
-        listener.onElectionStarted(node.name(), epoch, rank);
+        listener.dispatch(target -> target.onElectionStarted(node.name(), epoch, rank));
         recorder.record(EventKind.ELECTION_ASKED, node, null, epoch, rank, offset);
     }
 
     @Override
     public void onElected(long epoch, int votes) {
         notifyEvent("elected");
-        listener.onElected(node.name(), epoch, votes);
+        listener.dispatch(target -> target.onElected(node.name(), epoch, votes));
         recorder.record(EventKind.ELECTED, node, null, epoch, votes, 0);
     }
 
@@ -140,7 +140,7 @@ final class EventTrace implements InstanceTrace {
     @Override
     public void onVoteGranted(String candidate, long epoch) {
         notifyEvent("vote-granted");
-        listener.onVote(node.name(), candidate, epoch);
+        listener.dispatch(target -> target.onVote(node.name(), candidate, epoch));
         recorder.record(EventKind.VOTE_GRANTED, node, recorder.laneOfId(candidate), epoch, 0, 0);
     }
 
@@ -192,21 +192,21 @@ final class EventTrace implements InstanceTrace {
 
     @Override
     public void onLeaderVote(String master, String leader, long epoch) {
-        listener.onLeaderVote(node.name(), master, leader, epoch);
+        listener.dispatch(target -> target.onLeaderVote(node.name(), master, leader, epoch));
     }
 
     @Override
     public void onLeader(String master, long epoch, boolean forced) {
-        listener.onLeader(node.name(), master, epoch, forced);
+        listener.dispatch(target -> target.onLeader(node.name(), master, epoch, forced));
     }
 
     @Override
     public void onPromoted(String master, String address, long epoch) {
-        listener.onPromoted(node.name(), master, address, epoch);
+        listener.dispatch(target -> target.onPromoted(node.name(), master, address, epoch));
     }
 
     @Override
     public void onMasterSwitched(String master, String address, long epoch) {
-        listener.onMasterSwitched(node.name(), master, address, epoch);
+        listener.dispatch(target -> target.onMasterSwitched(node.name(), master, address, epoch));
     }
 }

@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * node's.
  */
 public final class InProcessConnections implements AutoCloseable {
-    public record Login(String user, String password) {}
+    public record Login(String user, String password) {
+        public Login {
+            Objects.requireNonNull(user, "user");
+            Objects.requireNonNull(password, "password");
+        }
+    }
 
     private final Launcher launcher;
     private final @Nullable Login login;
@@ -30,11 +35,6 @@ public final class InProcessConnections implements AutoCloseable {
     private @Nullable InProcessStream connecting;
 
     private boolean closed;
-
-    /** Creates connections that authenticate with the deployment's password. */
-    public InProcessConnections(Launcher launcher) {
-        this(launcher, null);
-    }
 
     /** Creates connections that authenticate as {@code login}, or with the deployment's password if it is null. */
     public InProcessConnections(Launcher launcher, @Nullable Login login) {
@@ -75,10 +75,7 @@ public final class InProcessConnections implements AutoCloseable {
         while (reply == null && isConnecting(node)) {
             RespValue setupReply = waitForReply(node, timeout);
             if (setupReply instanceof RespValue.ErrorReply) {
-                InProcessStream link = links.remove(node);
-                if (link != null) {
-                    disconnect(node, link);
-                }
+                disconnect(node);
                 return setupReply;
             }
             reply = launcher.lifecycle().callOnNode(node, () -> sendNow(node, args));
@@ -118,10 +115,7 @@ public final class InProcessConnections implements AutoCloseable {
             }
         } finally {
             if (replies.size() < requests.size() || endsWithError(replies)) {
-                InProcessStream link = links.remove(node);
-                if (link != null) {
-                    disconnect(node, link);
-                }
+                disconnect(node);
             }
         }
     }
@@ -240,9 +234,8 @@ public final class InProcessConnections implements AutoCloseable {
         try {
             return waitForReply(node, timeout, link, reply);
         } finally {
-            if (reply[0] == null && link != null) {
-                links.remove(node);
-                disconnect(node, link); // otherwise a late reply would be matched to the next request
+            if (reply[0] == null) {
+                disconnect(node); // otherwise a late reply would be matched to the next request
             }
         }
     }
@@ -272,6 +265,13 @@ public final class InProcessConnections implements AutoCloseable {
                 link.disconnect();
             }
         });
+    }
+
+    private void disconnect(ManagedNode node) {
+        InProcessStream link = links.remove(node);
+        if (link != null) {
+            disconnect(node, link);
+        }
     }
 
     /** Closes all connections and rejects further requests. */

@@ -58,8 +58,7 @@ public record LaunchSpec(
             change.accept(config);
             changed.add(definition.with(config));
         }
-        return new LaunchSpec(
-                name, changed, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, clock);
+        return withDefinitions(changed);
     }
 
     /** Returns a copy with this number of Redis nodes, configured like the first. All nodes use free ports. */
@@ -69,7 +68,7 @@ public record LaunchSpec(
                 .filter(definition -> definition.kind() != NodeDefinition.Kind.REDIS)
                 .map(NodeDefinition::onFreePort)
                 .forEach(all::add);
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, clock);
+        return withDefinitions(all);
     }
 
     /** Returns the configuration for added nodes: that of the first node, without its bus port. */
@@ -82,17 +81,10 @@ public record LaunchSpec(
     public LaunchSpec withAdded(List<NodeDefinition> more) {
         List<NodeDefinition> all = new ArrayList<>(definitions);
         all.addAll(more);
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, clock);
+        return withDefinitions(all);
     }
 
-    /** Returns a copy with these optional features. */
-    public LaunchSpec withOptions(
-            boolean journal,
-            boolean openBus,
-            DataLoader.@Nullable Source initialData,
-            @Nullable Boolean recordRequests,
-            ClockSettings clock) {
-        return new LaunchSpec(
-                name, definitions, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, clock);
+    private LaunchSpec withDefinitions(List<NodeDefinition> all) {
+        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, clock);
     }
 }

@@ -242,11 +242,7 @@ public final class Launcher implements AutoCloseable {
      * @return true if it has started or stopped, or if a timer will start it: see {@link DelayedStarts#await}
      */
     public boolean continueStart(ManagedNode node) {
-        boolean[] done = new boolean[1];
-        runtime.atSafepoint(() -> {
-            done[0] = node.isDown() || node.hasStarted() || startWhenLoaded(node);
-        });
-        return done[0];
+        return runtime.callAtSafepoint(() -> node.isDown() || node.hasStarted() || startWhenLoaded(node));
     }
 
     private boolean startWhenLoaded(ManagedNode node) {
@@ -271,8 +267,7 @@ public final class Launcher implements AutoCloseable {
      * @throws IllegalStateException if there is no running node to join
      */
     public ManagedNode add(@Nullable ManagedNode master) {
-        ManagedNode[] added = new ManagedNode[1];
-        runtime.atSafepoint(() -> {
+        return runtime.callAtSafepoint(() -> {
             ManagedNode node = createAddedNode(roster.nextIndex());
             try {
                 node.version().setProfile((master == null ? nodes().get(0) : master).profile());
@@ -295,9 +290,8 @@ public final class Launcher implements AutoCloseable {
             roster.add(node);
             saveMembership();
             node.recordState();
-            added[0] = node;
+            return node;
         });
-        return added[0];
     }
 
     /** Keeps the packet timing that stored replay lines depend on: changes of membership spread by gossip only. */

@@ -336,11 +336,7 @@ public final class NodeLifecycle {
 
     /** Runs an internal command on a node, without access checks and without waiting for the disk. */
     public void executeInternal(ManagedNode managedNode, byte[]... argv) {
-        callOnNode(managedNode, () -> {
-            managedNode.redisNode().executeInternal(Args.of(argv));
-            managedNode.running().endIteration();
-            return null;
-        });
+        runOnNode(managedNode, () -> managedNode.redisNode().executeInternal(Args.of(argv)));
     }
 
     /**

@@ -189,7 +189,7 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
         for (int i = 0; i < names.size(); i++) {
             int configured = configuredMaster(i, managedNodes, previous.roles());
             ManagedNode groupMaster =
-                    managedNodes.get(configured < 0 ? lastMaster(group(i), previous.roles()) : configured);
+                    managedNodes.get(configured < 0 ? SavedRole.lastMaster(group(i), previous.roles()) : configured);
             masters.add(groupMaster);
             for (int node : group(i)) {
                 ManagedNode managedNode = managedNodes.get(node);
@@ -245,22 +245,5 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
             }
         }
         return -1;
-    }
-
-    /** Returns the group's first master that was running, or else the first that was down. */
-    private static int lastMaster(List<Integer> group, List<SavedRole> roles) {
-        int down = group.get(0);
-        boolean found = false;
-        for (int node : group) {
-            SavedRole role = node < roles.size() ? roles.get(node) : new SavedRole(null, true);
-            if (role.master() == null && !role.down()) {
-                return node;
-            }
-            if (role.master() == null && !found) {
-                down = node;
-                found = true;
-            }
-        }
-        return down;
     }
 }

@@ -5,6 +5,7 @@ import io.clusterjar.internal.launch.DeploymentRecord.SavedRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,18 +143,8 @@ public record StandaloneLayout(int masters, int replicas) implements DeploymentL
 
     /** Returns the first master that was running, or else the first that was down. */
     private static int lastMaster(List<SavedRole> roles) {
-        int down = 0;
-        for (int i = roles.size() - 1; i >= 0; i--) {
-            if (roles.get(i).master() == null && roles.get(i).down()) {
-                down = i;
-            }
-        }
-        for (int i = 0; i < roles.size(); i++) {
-            if (roles.get(i).master() == null && !roles.get(i).down()) {
-                return i;
-            }
-        }
-        return down;
+        return SavedRole.lastMaster(
+                IntStream.range(0, Math.max(1, roles.size())).boxed().toList(), roles);
     }
 
     private static Address master(SavedRole role, List<ManagedNode> nodes, ManagedNode primary) {

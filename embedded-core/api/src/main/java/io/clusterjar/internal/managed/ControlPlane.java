@@ -46,16 +46,13 @@ public final class ControlPlane implements DeploymentListener, Resettable {
         }
     }
 
-    /** Opens the endpoints and starts monitoring, until the deployment closes. Callable from any thread. */
+    /** Opens the endpoints and starts monitoring, until the deployment closes. Call it at a safepoint. */
     public static ControlPlane start(Launcher launcher, ManagedOptions options, boolean cluster) {
-        ControlPlane[] started = new ControlPlane[1];
-        launcher.atSafepoint(() -> {
-            started[0] = new ControlPlane(launcher, options, cluster);
-            launcher.lifecycle().addListener(started[0]);
-            launcher.runtime().limitSkipping(started[0].new Deadlines());
-            started[0].schedulePoll();
-        });
-        return started[0];
+        ControlPlane control = new ControlPlane(launcher, options, cluster);
+        launcher.lifecycle().addListener(control);
+        launcher.runtime().limitSkipping(control.new Deadlines());
+        control.schedulePoll();
+        return control;
     }
 
     /** Returns the endpoints, starting with the one that clients use by default. Thread-safe. */

@@ -210,7 +210,7 @@ public final class AtomicSlotMigration {
     private boolean isComplete() {
         return isOwner(target)
                 && isIdle(source)
-                && cluster.masters().stream().filter(Server::isRunning).allMatch(master -> master.managedNode()
+                && cluster.masters().stream().allMatch(master -> master.managedNode()
                         .ownerOf(slots.next(0))
                         .filter(target.managedNode()::isAt)
                         .isPresent());

@@ -28,7 +28,7 @@ public final class SlotBalancer {
         for (int i = 0; i < sources.size(); i++) {
             double share = (double) count * sources.get(i).count() / total;
             int quota = (int) (i == 0 ? Math.ceil(share) : Math.floor(share));
-            selectLowest(sources.get(i), 0, Math.min(quota, count - selected.size()), selected);
+            selectLowest(sources.get(i), Math.min(quota, count - selected.size()), selected);
         }
         for (int i = 0; selected.size() < count; i++) { // the remainder after rounding
             SlotSet source = sources.get(i % sources.size());
@@ -43,8 +43,8 @@ public final class SlotBalancer {
         return selected;
     }
 
-    private static void selectLowest(SlotSet source, int from, int count, List<Integer> selected) {
-        int slot = source.next(from);
+    private static void selectLowest(SlotSet source, int count, List<Integer> selected) {
+        int slot = source.next(0);
         for (int i = 0; i < count && slot >= 0; i++) {
             selected.add(slot);
             slot = source.next(slot + 1);

@@ -137,10 +137,8 @@ public final class SlotMover implements AutoCloseable {
     static void runBatch(Deployment cluster, Runnable commands) {
         cluster.atSafepoint(() -> {
             NodeLifecycle lifecycle = cluster.launcher().lifecycle();
-            List<ManagedNode> all = cluster.nodes().stream()
-                    .filter(Server::isRunning)
-                    .map(Server::managedNode)
-                    .toList();
+            List<ManagedNode> all =
+                    cluster.runningNodes().stream().map(Server::managedNode).toList();
             CleanupSteps steps = new CleanupSteps();
             steps.run(() -> {
                 all.forEach(managedNode -> lifecycle.setBatching(managedNode, true));

@@ -83,12 +83,16 @@ public final class RedisServerSpecs {
         }
         ProcessServers processes = new ProcessServers(executable);
         return new LaunchSpec(
-                        planned.name(),
-                        planned.definitions().stream().map(processes::asProcess).toList(),
-                        DiskFactory.temporary(planned.name().toLowerCase(Locale.ROOT)),
-                        planned.seed(),
-                        1)
-                .withOptions(false, true, planned.initialData(), null, planned.clock());
+                planned.name(),
+                planned.definitions().stream().map(processes::asProcess).toList(),
+                DiskFactory.temporary(planned.name().toLowerCase(Locale.ROOT)),
+                planned.seed(),
+                1,
+                false,
+                true,
+                planned.initialData(),
+                null,
+                planned.clock());
     }
 
     /** Returns a specification for the external servers, in the same order as embedded nodes. */

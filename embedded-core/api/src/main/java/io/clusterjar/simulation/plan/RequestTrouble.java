@@ -6,7 +6,6 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisError;
 import io.clusterjar.RequestFault;
 import io.clusterjar.When;
-import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.simulation.plan.SelectorText;
 import java.time.Duration;
@@ -76,12 +75,7 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
         record Delay(Duration duration) implements Happening {
             /** Validates the delay and truncates it to milliseconds. */
             public Delay {
-                Objects.requireNonNull(duration, "duration");
-                if (TimeLimits.check("duration", duration).toMillis() < 1) {
-                    throw new IllegalArgumentException(
-                            "duration=" + Durations.format(duration) + " must be 1ms or more");
-                }
-                duration = Duration.ofMillis(duration.toMillis());
+                duration = TimeLimits.wholeMillis("duration", duration);
             }
 
             @Override

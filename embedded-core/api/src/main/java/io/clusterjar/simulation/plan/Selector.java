@@ -83,7 +83,6 @@ public sealed interface Selector {
 
     /** Selects {@code run.client(name)}, or any client that connects through {@code cluster.clientView(name)}. */
     static Selector client(String name) {
-        Objects.requireNonNull(name, "name");
         return new Client(name);
     }
 
@@ -100,13 +99,11 @@ public sealed interface Selector {
 
     /** Selects the master of a key. */
     static Selector masterOf(String key) {
-        Objects.requireNonNull(key, "key");
         return new MasterOf(key);
     }
 
     /** Selects the first running replica of a key's master. */
     static Selector replicaOf(String key) {
-        Objects.requireNonNull(key, "key");
         return new ReplicaOf(key);
     }
 
@@ -155,6 +152,14 @@ public sealed interface Selector {
         return SelectorText.parse(text);
     }
 
+    private static List<Integer> distinct(List<Integer> indices) {
+        List<Integer> distinct = List.copyOf(new LinkedHashSet<>(Objects.requireNonNull(indices, "indices")));
+        if (distinct.isEmpty() || distinct.stream().anyMatch(index -> index < 0)) {
+            throw new IllegalArgumentException("indices=" + distinct + " must be non-empty and 0 or more");
+        }
+        return distinct;
+    }
+
     /**
      * Nodes selected by index.
      *
@@ -163,11 +168,7 @@ public sealed interface Selector {
     record Nodes(List<Integer> indices) implements Selector {
         /** Validates and copies the indices. */
         public Nodes {
-            Objects.requireNonNull(indices, "indices");
-            indices = List.copyOf(new LinkedHashSet<>(indices));
-            if (indices.isEmpty() || indices.stream().anyMatch(index -> index < 0)) {
-                throw new IllegalArgumentException("indices=" + indices + " must be non-empty and 0 or more");
-            }
+            indices = distinct(indices);
         }
 
         @Override
@@ -184,11 +185,7 @@ public sealed interface Selector {
     record Sentinels(List<Integer> indices) implements Selector {
         /** Validates and copies the indices. */
         public Sentinels {
-            Objects.requireNonNull(indices, "indices");
-            indices = List.copyOf(new LinkedHashSet<>(indices));
-            if (indices.isEmpty() || indices.stream().anyMatch(index -> index < 0)) {
-                throw new IllegalArgumentException("indices=" + indices + " must be non-empty and 0 or more");
-            }
+            indices = distinct(indices);
         }
 
         @Override

@@ -3,7 +3,6 @@ package io.clusterjar.simulation.plan;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.Fault;
 import io.clusterjar.Network;
-import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.internal.fault.spec.LegacySyntax;
 import java.time.Duration;
@@ -120,7 +119,7 @@ public sealed interface Weakness {
         /** Validates the arguments. */
         public Slice {
             ReleasedRecords.check(ActiveFault.Kind.SLICE, "maxBytes", maxBytes);
-            gap = wholeMillis("gap", gap);
+            gap = TimeLimits.wholeMillis("gap", gap);
         }
 
         @Override
@@ -154,7 +153,7 @@ public sealed interface Weakness {
     record DropIdle(Duration timeout) implements Weakness {
         /** Validates the arguments. */
         public DropIdle {
-            timeout = wholeMillis("timeout", timeout);
+            timeout = TimeLimits.wholeMillis("timeout", timeout);
         }
 
         @Override
@@ -187,13 +186,5 @@ public sealed interface Weakness {
         public Fault apply(Network.Link link) {
             return weakness.apply((oneWay ? link.oneWay() : link).share(share));
         }
-    }
-
-    private static Duration wholeMillis(String name, Duration time) {
-        Objects.requireNonNull(time, name);
-        if (TimeLimits.check(name, time).toMillis() < 1) {
-            throw new IllegalArgumentException(name + "=" + Durations.format(time) + " must be 1ms or more");
-        }
-        return time.truncatedTo(ChronoUnit.MILLIS);
     }
 }

@@ -54,7 +54,7 @@ class DeploymentTest {
 
             cluster.reset();
 
-            assertThat(Handles.node(cluster, Handles.server(replica))).isSameAs(replica);
+            assertThat(cluster.node(replica.name())).isSameAs(replica);
             assertThat(cluster.clientViews()).singleElement().isSameAs(view);
         }
     }
@@ -104,5 +104,17 @@ class DeploymentTest {
         public void finishReset() {
             record("finishes");
         }
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void shouldKeepHandleOfViewWhenItIsClosedAfterItsDeployment() {
+        EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
+        ClientView view = redis.clientView("shop");
+        redis.close();
+
+        view.close();
+
+        assertThat(redis.clientViews()).singleElement().isSameAs(view);
     }
 }

@@ -42,7 +42,7 @@ class NodeDefinitionTest {
         for (int i = 0; i < args.length; i++) {
             bytes[i] = Bytes.utf8(args[i]);
         }
-        try (InProcessConnections links = new InProcessConnections(launcher)) {
+        try (InProcessConnections links = new InProcessConnections(launcher, null)) {
             return String.valueOf(JavaReplyDecoder.of(
                     links.call(launcher.nodes().get(index), Duration.ofSeconds(1), bytes), RedisErrorException::new));
         }

@@ -10,7 +10,6 @@ import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.SlotMap;
 import io.clusterjar.internal.deployment.Deployment;
-import io.clusterjar.internal.launch.ImportedSettings;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.launch.RequestClassifier;
@@ -170,7 +169,7 @@ public final class ClientSession {
             links.put(address, link);
             String password = deployment.launcher().password();
             if (!password.isEmpty()) {
-                link.submit(new AuthRequest(ImportedSettings.username(deployment.launcher()), password));
+                link.submit(new AuthRequest(deployment.imported().username(), password));
             }
         }
         return link;

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.port.time;
 
 import java.time.Duration;
+import java.util.Objects;
 
 /** Range checks for durations. Time is kept as nanoseconds in a {@code long}, which overflows after 292 years. */
 public final class TimeLimits {
@@ -22,6 +23,14 @@ public final class TimeLimits {
             throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must not be negative");
         }
         return checkMagnitude(name, value);
+    }
+
+    /** Like {@link #check}, but requires at least 1ms and returns the whole milliseconds. */
+    public static Duration wholeMillis(String name, Duration value) {
+        if (check(name, Objects.requireNonNull(value, name)).toMillis() < 1) {
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must be 1ms or more");
+        }
+        return Duration.ofMillis(value.toMillis());
     }
 
     /** Like {@link #check}, but also accepts negative values down to minus 50 years. */
