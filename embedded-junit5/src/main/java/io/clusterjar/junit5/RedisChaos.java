@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public @interface RedisChaos {
     /**
      * A {@link io.clusterjar.simulation.plan.FaultMix}, such as {@code "standard perMinute=12 crash=0"}, or a fault
-     * plan, such as {@code "@5000+20000 crash master(cart:42)"}.
+     * plan, such as {@code "@5s+20s crash master(cart:42)"}.
      */
     String faults() default "standard";
 

@@ -114,7 +114,7 @@ public @interface SimulatedCluster {
 
     /**
      * The faults to inject; none by default. The value is a {@link io.clusterjar.simulation.plan.FaultMix}, such as
-     * {@code "standard"} or {@code "standard perMinute=12 crash=0"}, or a fault plan, such as {@code "@5000+20000 crash
+     * {@code "standard"} or {@code "standard perMinute=12 crash=0"}, or a fault plan, such as {@code "@5s+20s crash
      * master(cart:42)"}. In a plan, a Jedis client is {@code client(jedis)}, a {@code SimulatedClient} is
      * {@code client(client)}, and a client with {@link View} has the name of its view.
      */

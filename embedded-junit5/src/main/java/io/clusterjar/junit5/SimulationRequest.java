@@ -64,7 +64,7 @@ final class SimulationRequest {
     private static FaultSource faults(String text) {
         if (!text.startsWith(STANDARD) && !text.startsWith("@")) {
             throw new IllegalArgumentException("faults=\"" + text + "\" must be a fault mix such as \"" + STANDARD
-                    + "\" or a fault plan such as \"@5000+20000 crash master(cart:42)\"");
+                    + "\" or a fault plan such as \"@5s+20s crash master(cart:42)\"");
         }
         return FaultSource.parse(text);
     }

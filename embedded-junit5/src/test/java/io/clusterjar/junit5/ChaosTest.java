@@ -109,7 +109,11 @@ class ChaosTest {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().start()) {
             cluster.addReplica(cluster.node(0));
 
-            for (String step : List.of("@0+1 pause node-5", "@0+1 cut client(shop) rest", "@0+1 pause sentinels")) {
+            for (String step : List.of(
+                    "@0s+1s pause node-5",
+                    "@0s+1s isolate client(shop)",
+                    "@0s+1s pause sentinels",
+                    "@0s+1s pause predixy-1")) {
                 assertThatIllegalArgumentException()
                         .isThrownBy(() -> cluster.chaos(ChaosSpec.of(step).speed(2)))
                         .withMessageContaining(step);
@@ -129,8 +133,7 @@ class ChaosTest {
                     .speed(0.5));
 
             assertThat(chaos)
-                    .hasToString(
-                            "chaos: seed = 1099511627776L, duration = \"3600s\", speed = 0.5, faults = \"standard\"");
+                    .hasToString("chaos: seed = 1099511627776L, duration = \"1h\", speed = 0.5, faults = \"standard\"");
         }
     }
 
@@ -139,7 +142,7 @@ class ChaosTest {
         EmbeddedCluster cluster = EmbeddedCluster.builder().start();
         failAStep(cluster);
 
-        assertThatThrownBy(cluster::close).hasMessageContaining("step @1000+1000 pause node-4 threw");
+        assertThatThrownBy(cluster::close).hasMessageContaining("step @1s+1s pause node-4 threw");
         cluster.close();
     }
 
@@ -188,7 +191,8 @@ class ChaosTest {
 
         assertThat(CaseRunner.failure(Failing.class).getMessage().lines())
                 .hasSizeLessThanOrEqualTo(25)
-                .contains("chaos: seed = 7, duration = \"60s\", speed = 2, faults = \"" + plan.inOneLine() + "\"");
+                .contains("chaos: seed = 7, duration = \"60s\", speed = 2, faults = \""
+                        + String.join("; ", plan.toString().lines().toList()) + "\"");
     }
 
     @RedisChaos

@@ -68,7 +68,7 @@ class SeedShrinkerTest {
                 .contains("[the first runs]")
                 .contains("from 3 faults to those below")
                 .contains("reproduce with -Dclusterjar.replay set to\nclusterjar-replay: v=3 by=")
-                .containsPattern("  fault @\\d+\\+\\d+ crash node-1\n")
+                .containsPattern("  fault @\\d+ms\\+\\d+ms crash node-1\n")
                 .doesNotContain("pause");
     }
 
@@ -83,6 +83,6 @@ class SeedShrinkerTest {
     void shouldNotShrinkWhenTheFailureDoesNotRecur() {
         assertThat(failure(OnceCase.class, true))
                 .contains("cannot shrink, because the failure does not recur when only the test method is rerun")
-                .contains("fault @1000+2000 crash node-1");
+                .contains("fault @1s+2s crash node-1");
     }
 }

@@ -104,7 +104,7 @@ class StandaloneSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"failover node-2", "messages all node-2 types=PING action=HOLD", "crash minority"})
+    @ValueSource(strings = {"failover node-2", "hold-messages all node-2 types=ping", "crash minority"})
     void shouldRefuseWhenAFaultNeedsACluster(String fault) {
         EmbeddedRedisBuilder spec = EmbeddedRedis.builder().replicas(1);
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *               1 2 3 4 5 6
- *  00:02.000    M M M r r r 1    fault 1 begins: isolation of node-2
+ *  00:02.000    M M M r r r 1    fault 1 begins: isolate node-2
  *  00:18.120    M M M r r r 1    node-1 node-3: suspects node-2
  * </pre>
  */

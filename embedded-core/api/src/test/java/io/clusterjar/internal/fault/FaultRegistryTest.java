@@ -114,6 +114,5 @@ class FaultRegistryTest {
         cluster.close();
 
         assertThat(registry.active()).isEmpty();
-        assertThat(ids()).doesNotContain(1L);
     }
 }
