@@ -55,11 +55,6 @@ public final class DeploymentSpec {
     private final EngineOptions engine;
     private final @Nullable ManagedOptions managed;
 
-    /** Creates the specification of a Sentinel deployment. */
-    DeploymentSpec(ClusterLayout shape, LaunchSpec launch, SentinelGroupSpec sentinels, EngineOptions engine) {
-        this(false, shape, launch, sentinels, engine, null);
-    }
-
     DeploymentSpec(
             boolean cluster,
             ClusterLayout shape,

@@ -266,7 +266,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         lines.addAll(globalLines(file, sentinelConfig));
         SentinelGroupSpec plan = new SentinelGroupSpec(
                 new SentinelLayout(names, replicas, quorums, lines), sentinelConfig, ports, runsScripts);
-        return new DeploymentSpec(shape, launch, plan, engine());
+        return new DeploymentSpec(false, shape, launch, plan, engine(), null);
     }
 
     /** Injects the bug into the sentinels as well. */

@@ -5,6 +5,7 @@ import io.clusterjar.engine.intercept.JournalText;
 import io.clusterjar.engine.intercept.ReplyFormatter;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.client.Redirect;
+import io.clusterjar.internal.report.ReportText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -213,9 +214,7 @@ public final class JournalEntry {
                     case TRANSACTION -> "in EXEC: ";
                     case SCRIPT -> "in a script: ";
                 };
-        String request = JournalText.request(exchange);
-        String truncated =
-                request.length() <= MAX_DISPLAY_CHARS ? request : request.substring(0, MAX_DISPLAY_CHARS) + "...";
+        String truncated = ReportText.truncate(JournalText.request(exchange), MAX_DISPLAY_CHARS);
         return TIME_OF_DAY.format(time()) + " " + clientLabel() + " > " + exchange.node() + ": " + context + truncated
                 + " -> "
                 + (pending ? "pending for " + Durations.formatMs(took().toMillis()) : JournalText.reply(exchange));

@@ -142,13 +142,10 @@ public final class Twemproxy extends ProxySpec {
     @Override
     NodeDefinition definition(Deployment deployment, String name) {
         List<Server> masters = deployment.topology().mastersForProxies();
+        String password = deployment.launcher().password();
         List<PoolConfig> configured = pools.isEmpty()
                 ? List.of(pool("redis", servers(deployment, masters))
-                        .with(
-                                "redis_auth",
-                                deployment.launcher().password().isEmpty()
-                                        ? null
-                                        : deployment.launcher().password()))
+                        .with("redis_auth", password.isEmpty() ? null : password))
                 : pools;
         List<PoolConfig> all = new ArrayList<>();
         for (PoolConfig pool : configured) {

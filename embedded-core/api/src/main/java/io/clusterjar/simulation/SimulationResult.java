@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The immutable result of running a simulation over its seeds.
@@ -16,36 +17,31 @@ public final class SimulationResult {
     /** The number of failing seeds that a report shows in full. */
     public static final int MAX_SHOWN = 3;
 
-    private final long runs;
-    private final List<SeedResult> failures;
-    private final Map<String, Long> coverage;
+    private final SeedSweep.Totals totals;
     private final Set<String> missed = new LinkedHashSet<>();
-    private final Duration simulated;
+
     private final TimelineFiles timelines;
 
     SimulationResult(SeedSweep.Totals totals, Set<Probe> required, TimelineFiles timelines) {
-        this.runs = totals.runs();
-        this.failures = totals.failures();
-        this.coverage = totals.coverage();
-        this.simulated = totals.simulated();
+        this.totals = totals;
         this.timelines = timelines;
         required.forEach(probe -> missed.add(probe.name()));
-        missed.removeAll(coverage.keySet());
+        missed.removeAll(totals.coverage().keySet());
     }
 
     /** Returns the number of seeds that were run. */
     public long runs() {
-        return runs;
+        return totals.runs();
     }
 
     /** Returns the failed runs, ordered by seed. */
     public List<SeedResult> failures() {
-        return failures;
+        return totals.failures();
     }
 
     /** Returns the number of runs that reached each probe, ordered by probe name. */
     public Map<String, Long> coverage() {
-        return coverage;
+        return totals.coverage();
     }
 
     /** Returns the declared probes that no run reached. Empty if {@value Seeds#PROPERTY} overrides the seeds. */
@@ -55,17 +51,17 @@ public final class SimulationResult {
 
     /** Returns the total virtual time of all runs. */
     public Duration simulated() {
-        return simulated;
+        return totals.simulated();
     }
 
     /** Returns the number of runs that passed. */
     public long passes() {
-        return runs - failures.size();
+        return runs() - failures().size();
     }
 
     /** Returns true if all runs passed and every declared probe was reached. */
     public boolean passed() {
-        return failures.isEmpty() && missed.isEmpty();
+        return failures().isEmpty() && missed.isEmpty();
     }
 
     /**
@@ -79,35 +75,32 @@ public final class SimulationResult {
      * @throws AssertionError with a replay line for each failing seed; its cause is the first violation
      */
     public void assertPassed() {
-        if (passed()) {
-            return;
+        if (!passed()) {
+            List<Throwable> errors = new ArrayList<>();
+            Throwable cause =
+                    failures().isEmpty() ? null : failures().get(0).violation().orElse(null);
+            AssertionError error = new AssertionError(report(failure -> timelines.write(failure, errors)), cause);
+            errors.forEach(error::addSuppressed);
+            throw error;
         }
-        List<Throwable> errors = new ArrayList<>();
-        StringBuilder message = header();
-        for (int i = 0; i < failures.size(); i++) {
-            SeedResult failure = failures.get(i);
-            message.append(
-                    i < MAX_SHOWN ? failure.report(timelines.write(failure, errors)) : failure.replayLine() + "\n");
-        }
-        AssertionError error = new AssertionError(
-                message.toString(),
-                failures.isEmpty() ? null : failures.get(0).violation().orElse(null));
-        errors.forEach(error::addSuppressed);
-        throw error;
     }
 
     /** Returns a multi-line report with the totals and the failures. */
     public String report() {
+        return report(failure -> "");
+    }
+
+    private String report(Function<SeedResult, String> files) {
         StringBuilder out = header();
-        for (int i = 0; i < failures.size(); i++) {
-            SeedResult failure = failures.get(i);
-            out.append(i < MAX_SHOWN ? failure.report() : failure.replayLine() + "\n");
+        for (int i = 0; i < failures().size(); i++) {
+            SeedResult failure = failures().get(i);
+            out.append(i < MAX_SHOWN ? failure.report(files.apply(failure)) : failure.replayLine() + "\n");
         }
         return out.toString();
     }
 
     private StringBuilder header() {
-        StringBuilder out = new StringBuilder(runs + " runs, " + failures.size() + " failed\n");
+        StringBuilder out = new StringBuilder(runs() + " runs, " + failures().size() + " failed\n");
         if (!missed.isEmpty()) {
             out.append("probes never reached: ").append(missed).append('\n');
         }

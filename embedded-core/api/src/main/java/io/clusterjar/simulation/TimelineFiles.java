@@ -4,6 +4,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.internal.TimelineReports;
+import io.clusterjar.internal.report.ReportText;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +90,9 @@ final class TimelineFiles {
         try (RedisDeployment deployment = run.deployment()) {
             SeedResult repeated = run.play(settings.workload);
             Timeline timeline = deployment.timeline();
-            repeated.violation().ifPresent(violation -> timeline.violation(truncate(violation.toString())));
+            repeated.violation()
+                    .ifPresent(
+                            violation -> timeline.violation(ReportText.truncate(violation.toString(), MAX_MARK_CHARS)));
             if (repeated.traceHash() != original.traceHash()) {
                 String remark = "the seed " + (repeated.passed() ? "passed" : "behaved differently")
                         + " when repeated: the test is nondeterministic; check for the system clock, unseeded"
@@ -99,9 +102,5 @@ final class TimelineFiles {
             }
             return timeline;
         }
-    }
-
-    private static String truncate(String text) {
-        return text.length() <= MAX_MARK_CHARS ? text : text.substring(0, MAX_MARK_CHARS) + "...";
     }
 }

@@ -44,18 +44,17 @@ public final class ChaosController {
         FaultPlan plan = planOf(spec, topology);
         Duration repairLimit = Duration.ofMillis(REPAIR_NODE_TIMEOUTS * topology.nodeTimeoutMs())
                 .plusMinutes(1);
-        ChaosRun[] started = new ChaosRun[1];
-        deployment.atSafepoint(() -> {
+        return deployment.callAtSafepoint(() -> {
             ChaosRun previous = latest;
             if (previous != null && previous.isActive()) {
                 throw new ClusterjarException(previous.description() + " is still running; close or await it first");
             }
             checkTargets(plan, topology);
-            started[0] = new ChaosRun(deployment, spec, plan, repairLimit);
-            started[0].start();
-            latest = started[0];
+            ChaosRun run = new ChaosRun(deployment, spec, plan, repairLimit);
+            run.start();
+            latest = run;
+            return run;
         });
-        return started[0];
     }
 
     /** Returns the current shape. If the masters have different numbers of replicas, the average is rounded down. */

@@ -13,7 +13,6 @@ import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.timeline.EventKind;
-import io.clusterjar.internal.timeline.TimelineLane;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +64,7 @@ public final class NodeController implements Resettable {
 
     /** Adds a note to the node's lane of the timeline. */
     void note(Server node, String text) {
-        launcher.recorder()
-                .record(EventKind.NOTE, launcher.recorder().lane(node.name(), TimelineLane.Type.NODE), null, text);
+        launcher.lifecycle().record(node.managedNode(), EventKind.NOTE, text);
     }
 
     /** Stops a node like {@code SHUTDOWN SAVE}. Called at a safepoint. */

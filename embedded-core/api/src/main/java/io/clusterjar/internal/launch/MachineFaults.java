@@ -1,6 +1,7 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.TimelineLane;
 import java.time.Duration;
 
 /**
@@ -32,7 +33,7 @@ public final class MachineFaults {
     private void changeDisk(ManagedNode node, String description, Runnable change) {
         launcher.atSafepoint(() -> {
             change.run();
-            launcher.recorder().record(EventKind.NOTE, launcher.lifecycle().lane(node), null, description);
+            launcher.lifecycle().record(node, EventKind.NOTE, description);
         });
     }
 
@@ -40,14 +41,8 @@ public final class MachineFaults {
     public void skew(ManagedNode node, Duration difference) {
         launcher.atSafepoint(() -> {
             if (!difference.equals(node.clock().skew())) {
-                launcher.recorder()
-                        .record(
-                                EventKind.CLOCK_SKEWED,
-                                launcher.lifecycle().lane(node),
-                                null,
-                                difference.toMillis(),
-                                0,
-                                0);
+                TimelineLane lane = launcher.lifecycle().lane(node);
+                launcher.recorder().record(EventKind.CLOCK_SKEWED, lane, null, difference.toMillis(), 0, 0);
             }
             long forwardNs = difference.minus(node.clock().skew()).toNanos();
             node.clock().skew(difference);
@@ -59,8 +54,7 @@ public final class MachineFaults {
     public void drift(ManagedNode node, double rate) {
         launcher.atSafepoint(() -> {
             if (rate != node.clock().rate()) {
-                launcher.recorder()
-                        .record(EventKind.CLOCK_DRIFTS, launcher.lifecycle().lane(node), null, Double.toString(rate));
+                launcher.lifecycle().record(node, EventKind.CLOCK_DRIFTS, Double.toString(rate));
             }
             node.clock().rate(rate);
             launcher.requests().recordingSwitch().onClockChanged(node, 0);

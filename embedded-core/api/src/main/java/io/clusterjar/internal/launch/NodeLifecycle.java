@@ -68,7 +68,7 @@ public final class NodeLifecycle {
     }
 
     void recordEvent(ManagedNode managedNode, EventKind event, String text) {
-        recorder.record(event, lane(managedNode), null, text);
+        record(managedNode, event, text);
         launcher.requests().recordingSwitch().onEvent(managedNode, event);
         listener.onEvent(managedNode.name(), event.label());
         listener.onChange(managedNode.name());
@@ -76,6 +76,11 @@ public final class NodeLifecycle {
 
     TimelineLane lane(ManagedNode managedNode) {
         return recorder.lane(managedNode.name(), TimelineLane.Type.NODE);
+    }
+
+    /** Records an event in a node's lane of the timeline, without notifying the listeners. */
+    public void record(ManagedNode managedNode, EventKind event, String text) {
+        recorder.record(event, lane(managedNode), null, text);
     }
 
     // ---- starting

@@ -12,7 +12,6 @@ import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.FaultHistory;
-import io.clusterjar.internal.timeline.TimelineLane;
 import java.time.Duration;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -315,8 +314,7 @@ public final class ManagedFailover {
     }
 
     private void record(ManagedNode node, String text) {
-        TimelineLane lane = launcher.recorder().lane(node.name(), TimelineLane.Type.NODE);
-        launcher.recorder().record(EventKind.DEPLOYMENT, lane, null, text);
+        launcher.lifecycle().record(node, EventKind.DEPLOYMENT, text);
     }
 
     private void addToReport(String text) {

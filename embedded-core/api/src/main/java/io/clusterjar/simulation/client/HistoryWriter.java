@@ -8,6 +8,7 @@ import io.clusterjar.check.History;
 import io.clusterjar.check.Kind;
 import io.clusterjar.check.Receipt;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.report.ReportText;
 import io.clusterjar.internal.simulation.client.PendingCommand;
 import java.util.List;
 import java.util.Locale;
@@ -56,8 +57,7 @@ final class HistoryWriter {
     }
 
     private static String abbreviate(String... args) {
-        String text = String.join(" ", args);
-        return text.length() <= MAX_DISPLAY_CHARS ? text : text.substring(0, MAX_DISPLAY_CHARS) + "...";
+        return ReportText.truncate(String.join(" ", args), MAX_DISPLAY_CHARS);
     }
 
     private void addToHistory(PendingCommand command, String... args) {
