@@ -33,10 +33,14 @@ final class CompoundFault implements Fault {
 
     @Override
     public void close() {
-        parts.forEach(Fault::close);
         FaultRegistry listing = registry;
-        if (listing != null) {
-            listing.launcher().ifOpen(() -> listing.remove(this));
+        if (listing == null) {
+            parts.forEach(Fault::close);
+        } else {
+            listing.launcher().ifOpen(() -> {
+                parts.forEach(Fault::close);
+                listing.remove(this);
+            });
         }
     }
 

@@ -13,6 +13,7 @@ import io.clusterjar.simulation.plan.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,10 @@ public final class FaultInjector {
                 fault.kind() == Kind.SPEED
                         ? deployment.clock().speed(fault.number("factor"))
                         : deployment.clock().freeze();
-            case OPERATION -> operation(fault);
+            case OPERATION ->
+                deployment
+                        .callAtSafepoint(() -> Optional.ofNullable(operation(fault)))
+                        .orElse(null);
             case PLAN, MIGRATION ->
                 throw new FaultArgumentException("kind", fault.type().whyNotInjectable());
         };

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults that consist of other faults or of an operator's commands. Each method returns null if the nodes
- * are not in a state in which the fault has an effect.
+ * are not in a state in which the fault has an effect. Called at a safepoint.
  *
  * @param step true for a plan step, which notes a rejected command in the timeline instead of throwing
  */

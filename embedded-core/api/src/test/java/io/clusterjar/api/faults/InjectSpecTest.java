@@ -105,6 +105,25 @@ class InjectSpecTest {
     }
 
     @Test
+    void shouldInjectAndRepairOperationsWhenInRealTime() {
+        try (EmbeddedCluster real =
+                EmbeddedCluster.builder().masters(3).replicas(1).start()) {
+            real.node(0).execute("SET", "b", "1");
+            String lostId = real.node(5).id();
+
+            for (String text : List.of("move node-2 from=0", "wipe node-6")) {
+                Fault fault = real.inject(FaultSpec.parse(text));
+                fault.close();
+                real.await().fastForward().until("the repair", () -> !fault.isActive());
+            }
+
+            assertThat(real.node(1).execute("GET", "b")).isEqualTo("1");
+            assertThat(real.node(5).id()).isNotEqualTo(lostId);
+            assertThat(real.node(5).isMaster()).isFalse();
+        }
+    }
+
+    @Test
     void shouldSelectNodesByNameWhenOneHasBeenRemoved() {
         cluster.removeNode(cluster.node("node-4"));
         ClusterNode last = cluster.node("node-6");
