@@ -118,7 +118,7 @@ final class BaseLibrary {
         Coroutine thread = lua.running();
         Coroutine.ProtectedCall outer = thread.protectedCall;
         int javaCalls = thread.javaCalls;
-        thread.protectedCall = new Coroutine.ProtectedCall(handler, thread.top, outer);
+        thread.protectedCall = new Coroutine.ProtectedCall(handler, thread.top);
         try {
             call.returns(prepend(true, call.invoke(function, arguments)));
         } catch (LuaError error) {

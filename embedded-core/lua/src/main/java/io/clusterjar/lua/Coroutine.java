@@ -43,10 +43,7 @@ final class Coroutine extends LuaThread {
     Object[] results = {};
 
     /** A {@code pcall} or {@code xpcall} made by a Java function while {@code below} was the top frame. */
-    record ProtectedCall(
-            @Nullable Object handler,
-            @Nullable CallFrame below,
-            @Nullable ProtectedCall outer) {}
+    record ProtectedCall(@Nullable Object handler, @Nullable CallFrame below) {}
 
     Coroutine(@Nullable Object function) {
         this.function = function;

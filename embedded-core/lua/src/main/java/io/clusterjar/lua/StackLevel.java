@@ -9,12 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stack frame as a debugger shows it.
  *
- * @param chunk the source name used in messages
  * @param line the current or next line
  * @param name the name under which the function was called, or null
  * @param variables the active locals in declaration order
  */
-public record StackLevel(String chunk, int line, @Nullable String name, List<Variable> variables) {
+public record StackLevel(int line, @Nullable String name, List<Variable> variables) {
     public record Variable(String name, @Nullable Object value) {}
 
     /** Describes a frame of a paused script. */
@@ -27,7 +26,7 @@ public record StackLevel(String chunk, int line, @Nullable String name, List<Var
             variables.add(new Variable(name.toString(), frame.get(variables.size())));
             name = function.localName(variables.size(), pc);
         }
-        return new StackLevel(function.chunk(), function.lines()[pc], functionName(frame), variables);
+        return new StackLevel(function.lines()[pc], functionName(frame), variables);
     }
 
     private static @Nullable String functionName(CallFrame frame) {

@@ -11,7 +11,6 @@ import java.time.Duration;
  * accumulated before this incarnation.
  */
 public final class SkewedClock implements Clock {
-    private static final double PPM = 1e-6;
     private static final double MAX_RATE = 1000;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -143,11 +142,6 @@ public final class SkewedClock implements Clock {
     private long driftedNs() {
         long baseNs = loop.baseNs();
         return localNs(baseNs) - baseNs;
-    }
-
-    /** Sets the drift in parts per million. A negative value slows the clock down. */
-    public void driftPpm(double ppm) {
-        rate(1 + ppm * PPM);
     }
 
     /**

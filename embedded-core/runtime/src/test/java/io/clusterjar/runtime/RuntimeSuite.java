@@ -297,7 +297,7 @@ abstract class RuntimeSuite extends LinkFaultSuite {
         a.clock().rate(2);
         advance(Duration.ofMillis(500));
         assertThat(order).containsExactly("drifting");
-        a.clock().driftPpm(0);
+        a.clock().rate(1);
         advance(Duration.ofMillis(500));
         assertThat(order).containsExactly("drifting", "true");
         long difference = runtime.<Long>call(a, () -> a.clock().nowMs())

@@ -25,11 +25,6 @@ final class ServerConfReader {
     private final ServerDirectory directory;
     private final RedisConfParser parser;
 
-    /** Parses into {@code config}. Paths are relative to {@code directory} until a {@code dir} directive changes it. */
-    ServerConfReader(ServerConfig config, Path directory) {
-        this(config, directory, false);
-    }
-
     /** Also accepts {@code sentinel} directives if {@code forSentinel} is true. */
     ServerConfReader(ServerConfig config, Path directory, boolean forSentinel) {
         this.config = config;

@@ -29,7 +29,7 @@ class RedisConfParserTest {
 
     private ServerConfReader parser() {
         config.setLenient(true);
-        return new ServerConfReader(config, directory);
+        return new ServerConfReader(config, directory, false);
     }
 
     private static void read(ServerConfReader parser, String text) {

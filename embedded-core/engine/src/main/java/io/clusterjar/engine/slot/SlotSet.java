@@ -62,10 +62,6 @@ public final class SlotSet {
         return set;
     }
 
-    public static SlotSet all() {
-        return of(new SlotSpan(0, Slots.COUNT - 1));
-    }
-
     public boolean get(int slot) {
         return (word(slot >> 6) & (1L << slot)) != 0;
     }

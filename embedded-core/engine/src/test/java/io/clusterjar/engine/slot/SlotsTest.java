@@ -59,7 +59,7 @@ class SlotsTest {
         }
         assertThat(ranges).hasSize(masters);
         assertThat(total).isEqualTo(Slots.COUNT);
-        assertThat(all).isEqualTo(SlotSet.all());
+        assertThat(all).isEqualTo(SlotSet.of(new SlotSpan(0, Slots.COUNT - 1)));
     }
 
     @Test

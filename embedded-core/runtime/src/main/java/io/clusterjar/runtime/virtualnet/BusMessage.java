@@ -5,7 +5,7 @@ package io.clusterjar.runtime.virtualnet;
  *
  * @param bytes the packet including its header; must not be modified
  */
-public record BusMessage(LinkId link, byte[] bytes) {
+public record BusMessage(byte[] bytes) {
     private static final int LENGTH_OFFSET = 4;
     private static final int TYPE_OFFSET = 12;
     private static final int MINIMUM_BYTES = 16;

@@ -101,7 +101,7 @@ public final class MessageFilter extends RegisteredFault {
 
     /** Applies the filter to one complete packet and returns the number of copies to forward now: 0, 1 or 2. */
     int apply(Segment segment) {
-        if (!predicate.test(new BusMessage(segment.pipe.link(), segment.bytes))) {
+        if (!predicate.test(new BusMessage(segment.bytes))) {
             return 1;
         }
         matched.incrementAndGet();
