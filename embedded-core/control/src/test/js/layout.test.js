@@ -53,11 +53,13 @@ test('shouldDrawThePartitionAndNameTheFaultsWhenThirtyNodesSplit', async () => {
   await fastForward({ condition: 'master', node: 'node-17' });
   await api('POST', '/v1/faults', { kind: 'crash', node: 'node-20' });
   await api('POST', '/v1/faults', { kind: 'full-disk', node: 'node-6' });
+  await api('POST', '/v1/faults', { kind: 'latency', a: ['node-7'], latency: '10ms' });
   await api('POST', '/v1/clock/advance', { duration: '5s' });
 
   await atEachWidth(async page => {
     await card('node-20').getByText('crash').waitFor();
     await card('node-6').getByText('full-disk').waitFor();
+    await card('node-7').getByText('latency').waitFor();
     await page.locator('#slot-summary', { hasText: /node-2 and node-17 claim \d+–\d+/ }).waitFor();
     await assertNothingClipped(page);
     const islands = await boxesOf('.island');

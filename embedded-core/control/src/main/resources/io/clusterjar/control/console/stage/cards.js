@@ -3,11 +3,12 @@ import { h, keyedList, setAttributes, setText } from '../dom.js';
 import { formatBytes, formatCount, plural } from '../format.js';
 import { epochOf, mastersOf, reportersOf, rivalMasters } from '../topology.js';
 
-/** @import { Client, NodeInfo, State } from '../types.js' */
+/** @import { Client, Fault, NodeInfo, State } from '../types.js' */
 /** @import { Group } from '../topology.js' */
 /** @import { Box, Layout } from './layout.js' */
 /** @import { Network } from './network.js' */
 /** @typedef {{text: string, level: 'bad' | 'warn' | 'note'}} Badge */
+/** @typedef {[applies: unknown, text: string, level: Badge['level']]} Candidate */
 /** @typedef {{node: NodeInfo, epoch: string, badges: Badge[], box: Box | undefined, cutOff: boolean}} NodeCard */
 /** @typedef {{client: Client, box: Box | undefined, cutOff: boolean}} ClientCard */
 /** @typedef {{group: Group, box: Box | undefined}} GroupFrame */
@@ -27,8 +28,9 @@ export function createCards(groupLayer, islandLayer, nodeLayer, clientLayer) {
   const renderIslands = keyedList(islandLayer, (/** @type {Box} */ box) => JSON.stringify(box), islandFrame);
   const renderNodes = keyedList(nodeLayer, (/** @type {NodeCard} */ card) => card.node.name, nodeCard);
   const renderClients = keyedList(clientLayer, (/** @type {ClientCard} */ card) => card.client.name, clientCard);
-  return (state, groups, layout, { cutOff, islands }) => {
-    const badgesOf = badgeFactory(state, cutOff, layout.cards.width !== 'full');
+  return (state, groups, layout, network) => {
+    const { cutOff, islands } = network;
+    const badgesOf = badgeFactory(state, network, layout.cards.width !== 'full');
     const placement = (/** @type {string} */ name) => ({ box: layout.endpoints.get(name), cutOff: cutOff.has(name) });
     renderGroups(groups.map(group => ({ group, box: layout.groups.get(group.key) })));
     renderIslands(islands);
@@ -41,11 +43,11 @@ export function createCards(groupLayer, islandLayer, nodeLayer, clientLayer) {
 /**
  * Returns a function that lists a node's problems, the most important first.
  * @param {State} state
- * @param {Set<string>} cutOff
+ * @param {Network} network
  * @param {boolean} brief true if a card is too narrow for the names of other nodes
  * @returns {(node: NodeInfo) => Badge[]}
  */
-function badgeFactory(state, cutOff, brief) {
+function badgeFactory(state, { cutOff, framed }, brief) {
   const suspected = reportersOf(state, 'suspects');
   const failed = reportersOf(state, 'seesFailed');
   const rivals = rivalMasters(state);
@@ -54,10 +56,16 @@ function badgeFactory(state, cutOff, brief) {
     // The small side of a partition suspects every other node, which does not mean that those are failing.
     const reporters = (suspected.get(node.name) ?? []).filter(reporter => !cutOff.has(reporter));
     const suspects = (node.suspects ?? []).filter(name => !failed.has(name));
-    /** @type {[unknown, string, Badge['level']][]} */
+    const injected = state.faults.filter(fault => fault.a.includes(node.name) && !framed.has(fault.id));
+    /** @type {(faults: Fault[], level: Badge['level']) => Candidate[]} */
+    const kindsOf = (faults, level) => [...new Set(faults.map(fault => fault.kind))].map(kind => [true, kind, level]);
+    /** @type {Candidate[]} */
     const candidates = [
+      // A fault without planes is one of the node itself: of its process, its disk or its clock.
+      ...kindsOf(injected.filter(fault => fault.planes.length === 0), node.state === 'down' ? 'bad' : 'warn'),
       [rivals.has(node.name), 'contested', 'bad'],
       [failed.has(node.name), failure, 'bad'],
+      ...kindsOf(injected.filter(fault => fault.planes.length > 0), 'warn'),
       [!failed.has(node.name) && reporters.length, brief ? 'suspected' : `suspected by ${nameOrCount(reporters)}`,
         'warn'],
       [state.kind === 'cluster' && node.clusterOk === false, CLUSTER_DOWN, 'bad'],
@@ -65,12 +73,7 @@ function badgeFactory(state, cutOff, brief) {
       [node.migrating?.length, 'migrating', 'warn'],
       [suspects.length, `suspects ${brief ? suspects.length : nameOrCount(suspects)}`, 'note'],
     ];
-    // A fault without planes is one of the node itself: of its process, its disk or its clock.
-    const injected = state.faults.filter(fault => fault.planes.length === 0 && fault.a.includes(node.name));
-    /** @type {Badge[]} */
-    const own = [...new Set(injected.map(fault => fault.kind))]
-      .map(text => ({ text, level: node.state === 'down' ? 'bad' : 'warn' }));
-    return [...own, ...candidates.filter(([applies]) => applies).map(([, text, level]) => ({ text, level }))];
+    return candidates.filter(([applies]) => applies).map(([, text, level]) => ({ text, level }));
   };
 }
 

@@ -22,6 +22,7 @@ import { crossing, curveAlong, curveBetween, enclosures, separatingLine } from '
  * @property {Wire[]} wires
  * @property {Line[]} partitions with the smaller side as side A
  * @property {Box[]} islands rectangles around the cut-off nodes, because a separating line does not always exist
+ * @property {Set<number>} framed the IDs of the faults that have such rectangles
  * @property {Set<string>} cutOff the endpoints on the smaller side of a partition
  * @property {(from: string, to: string, plane: Plane) => Wire | null} wireBetween
  */
@@ -112,6 +113,7 @@ export function networkOf(state, layout, highlighted) {
     wires: [...wires.values()],
     partitions: cuts.flatMap(cut => cut.line ?? []),
     islands: cuts.flatMap(cut => cut.islands),
+    framed: new Set(cuts.filter(cut => cut.islands.length > 0).map(cut => cut.fault.fault.id)),
     cutOff: new Set(cuts.flatMap(cut => cut.complete ? [...cut.smaller] : [])),
     wireBetween,
   };

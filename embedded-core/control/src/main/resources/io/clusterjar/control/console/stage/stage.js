@@ -56,7 +56,7 @@ class Stage {
     this.#renderCards = createCards(groups, islands, nodes, clients);
     this.#updateTraffic = createTraffic(trafficCanvas);
     this.#stage.append(groups, this.#wireCanvas, trafficCanvas, islands, nodes, clients);
-    const partitionButton = menuButton('Partition…', openPartitionMenu, 'Choose the sides of a partition from a list');
+    const partitionButton = menuButton('Partition…', openPartitionMenu, 'Choose the two sides from a list');
     panel.append(h('div', { class: 'panel-head' }, this.#strip.element, this.#strip.caption, partitionButton),
       this.#viewport, this.#footer.element, this.#preview);
     this.#listen();
