@@ -1,4 +1,6 @@
-// Regenerates docs/images/console.png, or the file given as the first argument. Run it with `npm run screenshot`.
+// Regenerates console.png and timeline.png in docs/images, or in the directory given as the first argument.
+// Run it with `npm run screenshot`.
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { launchBrowser, openPage } from '../support/browser.js';
 import { button, demoShown, startDemo } from '../support/page.js';
@@ -9,7 +11,7 @@ const DEMO = 'split-brain';
 /** After this step, two masters claim the same slots and each has acknowledged writes that the other lacks. */
 const LAST_STEP = 8;
 
-const path = process.argv[2] ?? fileURLToPath(new URL('../../../../../../docs/images/console.png', import.meta.url));
+const directory = process.argv[2] ?? fileURLToPath(new URL('../../../../../../docs/images', import.meta.url));
 const tool = await Tool.start();
 let browser;
 try {
@@ -27,9 +29,17 @@ try {
   await page.locator('#actions-panel h2', { hasText: `Actions ${actions}` }).waitFor();
   const timeline = page.frameLocator('#timeline-panel iframe').locator('body');
   await waitFor('the timeline', async () => Number(await timeline.getAttribute('data-to')) >= clock.timeMs);
-  await page.screenshot({ path });
+  await page.screenshot({ path: join(directory, 'console.png') });
+
+  const { steps } = await tool.api('GET', '/v1/demo');
+  for (let step = LAST_STEP; step < steps.length; step++) await tool.api('POST', '/v1/demo/next');
+  await tool.api('POST', '/v1/clock/advance?deployment=demo', { duration: '3s' });
+  const timelinePage = await browser.newPage({ viewport: { width: 1720, height: 740 } });
+  await timelinePage.setContent(await tool.api('GET', '/v1/timeline?format=html&deployment=demo'));
+  await timelinePage.locator('body[data-ready]').waitFor();
+  await timelinePage.screenshot({ path: join(directory, 'timeline.png') });
   if (problems.length > 0) throw new Error(problems.join('\n'));
-  console.log(`Wrote ${path}`);
+  console.log(`Wrote console.png and timeline.png to ${directory}`);
 } finally {
   await Promise.all([browser?.close(), tool.stop()]);
 }

@@ -35,7 +35,7 @@ function layout() {
   ui.rows = []; ui.rowOf = new Map(); let y = grouped ? 0 : Math.max(gap, 4);
   const others = () => { for (const l of m.others) { const r = {type: 'lane', lane: l, y, h: ui.compact ? h : Math.max(22, h * .75)}; ui.rows.push(r); ui.rowOf.set(l.name, r); y += r.h; } };
   // Below many nodes, the clients and their lost writes would be out of sight.
-  const othersFirst = n - m.others.length > 12 && m.others.length <= 4; if (othersFirst) others();
+  const othersFirst = n - m.others.length > 12 && m.others.length <= 4; if (othersFirst && m.others.length) { others(); y += 5; }
   for (const s of ui.compact && ui.quiet ? [...m.shards].sort((a, b) => a.quiet - b.quiet) : m.shards) {
     const closed = ui.closed.has(s);
     if (grouped) { const r = {type: 'group', shard: s, lanes: s.lanes, badges: s.badges, closed, y, h: closed ? Math.max(h, 18) : 16}; ui.rows.push(r); y += r.h; if (closed) s.lanes.forEach(l => ui.rowOf.set(l.name, r)); }
