@@ -195,7 +195,9 @@ public final class Invariants {
      * <p>The workload must record its writes in {@link Scene#history}. Values, members and elements must be unique
      * within a key. Every key is read at the end of the run. A missing write is a violation unless the replication
      * history shows what discarded it, and the rules of {@link LossChecker} permit that. The history covers the last
-     * 64 MB of writes, about 800,000.
+     * 64 MB of writes, about 800,000. An older write is judged by its {@link Receipt}, and is a violation without one.
+     * Its loss is also excused by any later restart of its master, or by a later failover or restart of a node that has
+     * migrated its slot.
      *
      * @param contract the permitted losses
      * @return the invariant

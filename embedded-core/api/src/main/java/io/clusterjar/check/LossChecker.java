@@ -75,7 +75,7 @@ public final class LossChecker implements Checker {
         List<LossRules.Write> located = new ArrayList<>();
         for (Operation write : missing.writes()) {
             if (write.receipt() != null) {
-                located.add(locate(write, write.receipt()));
+                located.add(LossRules.Write.of(write, write.receipt(), Long.MIN_VALUE));
             }
         }
         Iterator<Judgement> judged = rules.judge(located).iterator();
@@ -84,19 +84,5 @@ public final class LossChecker implements Checker {
             losses.add((write.receipt() == null ? NO_RECEIPT : judged.next()).of(write));
         }
         return new LossReport(missing.acknowledged(), losses);
-    }
-
-    /** The write may have executed at any time before its reply arrived. */
-    private static LossRules.Write locate(Operation write, Receipt receipt) {
-        return new LossRules.Write(
-                receipt.node(),
-                Long.MIN_VALUE,
-                write.invokedNs(),
-                write.returnedNs(),
-                receipt.history(),
-                receipt.confirmedBy(),
-                (succession, id) -> !succession.isEmptyRestart()
-                        && !LossRules.hasOtherReplicationId(succession, id)
-                        && receipt.offsetBytes() <= succession.offsetBytes());
     }
 }

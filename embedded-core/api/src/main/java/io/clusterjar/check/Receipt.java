@@ -6,7 +6,8 @@ import java.util.Objects;
 
 /**
  * The master that acknowledged a write, and its replication position at that time. {@link LossChecker} needs it to
- * decide whether a loss is permitted. {@link Invariants#lostWritesAreExcused} uses only {@code confirmedBy}.
+ * decide whether a loss is permitted. {@link Invariants#lostWritesAreExcused} needs it only for a write that is
+ * older than the last 64 MB of writes, and otherwise uses only {@code confirmedBy}.
  *
  * @param node the name of the master
  * @param offsetBytes the master's replication offset after the write; a replica at this offset has the write

@@ -29,7 +29,8 @@ import java.util.function.LongSupplier;
  *
  * <p>{@link RedisDeployment#lostWrites} lists the lost writes of every client without a ledger, and judges them by the
  * same rules. A ledger also reads the keys back, so it detects a write that is missing for any other reason. While a
- * ledger is reachable, the deployment keeps up to 64 MB of its latest writes, about 800,000.
+ * ledger is reachable, the deployment keeps up to 64 MB of its latest writes, about 800,000. Older writes are judged
+ * by their receipts, as {@link Invariants#lostWritesAreExcused} describes.
  *
  * @since 0.1.0
  */

@@ -18,6 +18,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
 import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.recording.WriteArchive;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
@@ -160,15 +161,75 @@ class PermittedLossesTest {
             WriteLedger ledger = WriteLedger.of(redis, CONTRACT);
             ClusterNode node = redis.node(0);
             add(ledger, node, "a");
-            for (int i = 0; i < 12_000; i++) {
-                node.execute("SET", "other", "x".repeat(200));
-            }
+            evictWrites(node);
             node.crash();
             node.restart();
 
             assertThat(redis.lostWrites()).extracting(LostWrite::command).containsOnly("SET");
             assertThat(losses(ledger)).containsExactly("a true: node-1 had not persisted it before its restart");
         }
+    }
+
+    @Test
+    void shouldJudgeByReceiptsWhenTheArchiveHasOverflowed() {
+        try (EmbeddedCluster cluster = TestHooks.injectBug(cluster(1), InjectedBug.SERVES_IN_A_MINORITY)
+                .startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            WriteArchive archive = archiveOf(cluster);
+            archive.limitTo(1);
+            ClusterNode master = cluster.masterOf("k");
+            ClusterNode replica = cluster.replicasOf(master).get(0);
+            for (ClusterNode node : List.of(replica, master)) { // must not excuse the later writes
+                node.execute("CLUSTER", "FAILOVER", "TAKEOVER");
+                cluster.clock().advance(ofSeconds(10));
+            }
+            try (Fault cut = cluster.network().isolate(master)) {
+                add(ledger, master, "a");
+                cluster.clock().advance(ofMinutes(1));
+                add(ledger, master, "b");
+                evictWrites(master);
+            }
+            cluster.await().converged();
+
+            assertThat(archive.horizonNs()).isNotEqualTo(Long.MIN_VALUE);
+            assertThat(losses(ledger))
+                    .containsExactly(
+                            "a true: " + replica.name() + " took over before it had received the write",
+                            "b false: it was on " + master.name() + ", which was not replaced within the loss window");
+        }
+    }
+
+    @Test
+    void shouldJudgeOnlyEvictedWritesByTheirReceipts() {
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().config("appendonly", "yes").startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(redis, CONTRACT);
+            archiveOf(redis).limitTo(1);
+            ClusterNode node = redis.node(0);
+            add(ledger, node, "a");
+            evictWrites(node);
+            redis.clock().advance(ofSeconds(1));
+            add(ledger, node, "b");
+            node.crash();
+            node.restart();
+            redis.await().converged();
+            node.execute("DEL", "k");
+
+            assertThat(losses(ledger))
+                    .containsExactly(
+                            "a true: node-1 had not persisted it before its restart",
+                            "b false: node-1 executed it, and no failover, restart or migration discarded it");
+        }
+    }
+
+    private static void evictWrites(ClusterNode node) {
+        for (int i = 0; i < 12_000; i++) {
+            node.execute("SET", "{k}other", "x".repeat(200));
+        }
+    }
+
+    private static WriteArchive archiveOf(RedisDeployment deployment) {
+        return Handles.deployment(deployment).launcher().requests().recordingSwitch().start().archiveWrites();
     }
 
     @Test
@@ -242,12 +303,7 @@ class PermittedLossesTest {
     void shouldReleaseTheArchiveWhenNoLedgerRefersToIt() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             WriteLedger.of(redis, CONTRACT);
-            WeakReference<Object> archive = new WeakReference<>(Handles.deployment(redis)
-                    .launcher()
-                    .requests()
-                    .recordingSwitch()
-                    .start()
-                    .archiveWrites());
+            WeakReference<Object> archive = new WeakReference<>(archiveOf(redis));
             for (int i = 0; i < 100 && archive.get() != null; i++) {
                 System.gc();
             }

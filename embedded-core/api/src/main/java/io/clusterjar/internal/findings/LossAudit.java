@@ -10,6 +10,8 @@ import io.clusterjar.engine.recording.RequestRecording;
 import io.clusterjar.engine.recording.WriteArchive;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.findings.LossJudge.Discarded;
+import io.clusterjar.internal.findings.LossJudge.Evicted;
+import io.clusterjar.internal.findings.LossJudge.Evidence;
 import io.clusterjar.internal.findings.LossRules.Judgement;
 import io.clusterjar.internal.findings.LossSearch.Verdict;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains from the replication history why writes are missing that a client saw acknowledged. It records the
- * deployment's writes from its creation, even if {@code recordRequests} is off.
+ * deployment's writes from its creation, even if {@code recordRequests} is off. A write that is older
+ * than the {@link WriteArchive} is judged by its receipt.
  */
 public final class LossAudit {
     /** The error of a client's timestamps, which have millisecond precision, plus that of the recorded ones. */
@@ -64,16 +67,19 @@ public final class LossAudit {
             }
         }
         LossSearch search = new LossSearch(recording, new Holders(deployment, recording), records.moves());
-        List<Discarded> explained = new ArrayList<>();
+        List<Evidence> explained = new ArrayList<>();
         List<@Nullable Judgement> unexplained = new ArrayList<>();
         for (Operation operation : missing) {
             List<RecordedRequest> executions =
                     executionsOf(operation, writesByKey.getOrDefault(hashOf(operation), List.of()));
-            Discarded discarded = findDiscarded(operation, executions, search);
-            if (discarded != null) {
-                explained.add(discarded);
+            Receipt receipt = operation.receipt();
+            Evidence evidence = receipt != null && mayBeEvicted(operation)
+                    ? new Evicted(operation, receipt)
+                    : findDiscarded(operation, executions, search);
+            if (evidence != null) {
+                explained.add(evidence);
             }
-            unexplained.add(discarded == null ? new Judgement(null, false, whyUnexplained(executions)) : null);
+            unexplained.add(evidence == null ? new Judgement(null, false, whyUnexplained(operation, executions)) : null);
         }
         Iterator<Judgement> judged = new LossJudge(recording, search, contract, startNs)
                 .judge(explained)
@@ -84,6 +90,10 @@ public final class LossAudit {
                     .of(missing.get(i)));
         }
         return losses;
+    }
+
+    private boolean mayBeEvicted(Operation operation) {
+        return startNs + operation.invokedNs() - TOLERANCE_NS <= archive.horizonNs();
     }
 
     private static long hashOf(Operation operation) {
@@ -131,12 +141,12 @@ public final class LossAudit {
         return null;
     }
 
-    private String whyUnexplained(List<RecordedRequest> executions) {
+    private String whyUnexplained(Operation operation, List<RecordedRequest> executions) {
         if (!executions.isEmpty()) {
             return executions.get(0).node() + " executed it, and no failover, restart or migration discarded it";
         }
-        return archive.hasOverflowed()
-                ? "its record is no longer among the last 64 MB of writes; check a shorter run"
+        return mayBeEvicted(operation)
+                ? "it is older than the last 64 MB of writes and has no receipt; record a Receipt with each write"
                 : "no node executed it";
     }
 }

@@ -2,6 +2,8 @@ package io.clusterjar.internal.findings;
 
 import io.clusterjar.LostWrite.Cause;
 import io.clusterjar.check.LossContract;
+import io.clusterjar.check.Operation;
+import io.clusterjar.check.Receipt;
 import io.clusterjar.check.Succession;
 import io.clusterjar.engine.recording.Handover;
 import io.clusterjar.engine.recording.Lineage;
@@ -9,8 +11,10 @@ import io.clusterjar.engine.recording.Move;
 import io.clusterjar.engine.recording.Position;
 import io.clusterjar.engine.recording.RecordedRequest;
 import io.clusterjar.engine.recording.RequestRecording;
+import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.findings.LossRules.Judgement;
 import io.clusterjar.internal.findings.LossSearch.Verdict;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,12 +24,18 @@ import java.util.stream.IntStream;
 
 /** Applies the {@link LossRules} to the replication history of a deployment. Used at a safepoint. */
 final class LossJudge {
+    /** What is known about a lost write. */
+    sealed interface Evidence {}
+
+    /** A missing write whose records may have been evicted. */
+    record Evicted(Operation write, Receipt receipt) implements Evidence {}
+
     /**
      * A write that the deployment has discarded.
      *
      * @param confirmedBy the replicas that the client knows to have received it
      */
-    record Discarded(RecordedRequest write, Verdict verdict, List<String> confirmedBy) {}
+    record Discarded(RecordedRequest write, Verdict verdict, List<String> confirmedBy) implements Evidence {}
 
     private final RequestRecording recording;
     private final LossSearch search;
@@ -65,16 +75,26 @@ final class LossJudge {
     }
 
     /** Returns a judgement for each write. */
-    List<Judgement> judge(List<Discarded> writes) {
+    List<Judgement> judge(List<? extends Evidence> writes) {
         LossRules rules = new LossRules(
                 contract,
                 List.copyOf(handovers.keySet()),
                 succession -> handoverOf(succession).kind() == Handover.Kind.FORCED);
         List<Judgement> judgements =
-                rules.judge(writes.stream().map(this::lastArrival).toList());
+                rules.judge(writes.stream().map(this::locate).toList());
         return IntStream.range(0, writes.size())
-                .mapToObj(i -> considerCause(writes.get(i), judgements.get(i)))
+                .mapToObj(i -> writes.get(i) instanceof Evicted evicted
+                        ? considerMigration(evicted.write, judgements.get(i))
+                        : considerCause((Discarded) writes.get(i), judgements.get(i)))
                 .toList();
+    }
+
+    private LossRules.Write locate(Evidence evidence) {
+        if (evidence instanceof Evicted evicted) {
+            long sinceNs = promotedNs(evicted.receipt.node(), startNs + evicted.write.invokedNs());
+            return LossRules.Write.of(evicted.write, evicted.receipt, sinceNs);
+        }
+        return lastArrival((Discarded) evidence);
     }
 
     /** Returns the write as its last shard received it: from the client, or in a slot migration. */
@@ -88,7 +108,7 @@ final class LossJudge {
         Lineage.Term term = recording.lineage().term(position.term());
         return new LossRules.Write(
                 master,
-                term == null ? Long.MIN_VALUE : promotedNs(term),
+                term == null ? Long.MIN_VALUE : promotedNs(term.node(), term.startNs()),
                 atNs,
                 atNs,
                 term == null ? "" : term.id(),
@@ -102,12 +122,12 @@ final class LossJudge {
                 || trail.isIn(handover.data());
     }
 
-    /** Returns the time of the last promotion of a term's master, up to the start of the term. */
-    private long promotedNs(Lineage.Term term) {
+    /** Returns the time of the last promotion of a node, up to the base time {@code untilNs}. */
+    private long promotedNs(String node, long untilNs) {
         long promotedNs = Long.MIN_VALUE;
         for (Handover handover : handovers.values()) {
             boolean promotion = handover.kind() != Handover.Kind.RESTART && handover.kind() != Handover.Kind.EPOCH_BUMP;
-            if (promotion && handover.successor().equals(term.node()) && handover.atNs() <= term.startNs()) {
+            if (promotion && handover.successor().equals(node) && handover.atNs() <= untilNs) {
                 promotedNs = handover.atNs() - startNs;
             }
         }
@@ -122,7 +142,9 @@ final class LossJudge {
             return permit("writes on a replica are not replicated");
         }
         if (cause == Cause.MIGRATION && !judgement.permitted()) {
-            return judgeMigration(write);
+            int slot = Objects.requireNonNull(write.key()).slot();
+            String reason = "no failover or restart interrupted the migration of slot " + slot;
+            return judgeMigration(slot, write.atNs(), new Judgement(null, false, reason));
         }
         if (judgement.succession() != null) {
             return judgement;
@@ -135,16 +157,21 @@ final class LossJudge {
                 : permit("outside a cluster, nothing limits the loss when a master is replaced");
     }
 
+    /** The migration steps of an evicted write are unknown, so any migration of its slot may have lost it. */
+    private Judgement considerMigration(Operation write, Judgement judgement) {
+        int slot = Slots.slotOf(write.key().getBytes(StandardCharsets.UTF_8));
+        return judgement.permitted() ? judgement : judgeMigration(slot, startNs + write.invokedNs(), judgement);
+    }
+
     /** A migration does not survive the replacement of its source or target, which can leave keys on either. */
-    private Judgement judgeMigration(RecordedRequest write) {
-        int slot = Objects.requireNonNull(write.key()).slot();
+    private Judgement judgeMigration(int slot, long writtenNs, Judgement otherwise) {
         for (Handover handover : handovers.values()) {
             if (recording.node(handover.master()).clusterRole().hasMigrated(slot)
-                    && write.atNs() <= handover.atNs() + LossRules.detectionNs(contract)) {
+                    && writtenNs <= handover.atNs() + LossRules.detectionNs(contract)) {
                 return permit("its slot was migrated, and " + handover.master() + " was replaced or restarted");
             }
         }
-        return new Judgement(null, false, "no failover or restart interrupted the migration of slot " + slot);
+        return otherwise;
     }
 
     private static Judgement permit(String reason) {

@@ -3,6 +3,7 @@ package io.clusterjar.internal.findings;
 import io.clusterjar.check.LossContract;
 import io.clusterjar.check.LossReport;
 import io.clusterjar.check.Operation;
+import io.clusterjar.check.Receipt;
 import io.clusterjar.check.Succession;
 import java.time.Duration;
 import java.util.Comparator;
@@ -36,7 +37,21 @@ public final class LossRules {
             long toNs,
             String replicationId,
             List<String> confirmedBy,
-            BiPredicate<Succession, String> isKept) {}
+            BiPredicate<Succession, String> isKept) {
+        /** Locates a write by its receipt. It may have executed at any time before its reply arrived. */
+        public static Write of(Operation write, Receipt receipt, long masterSinceNs) {
+            return new Write(
+                    receipt.node(),
+                    masterSinceNs,
+                    write.invokedNs(),
+                    write.returnedNs(),
+                    receipt.history(),
+                    receipt.confirmedBy(),
+                    (succession, id) -> !succession.isEmptyRestart()
+                            && !hasOtherReplicationId(succession, id)
+                            && receipt.offsetBytes() <= succession.offsetBytes());
+        }
+    }
 
     /**
      * Whether a loss is permitted, and why.
@@ -190,7 +205,7 @@ public final class LossRules {
     }
 
     /** Returns true if the IDs differ. Redis can elect a replica that still has a previous master's data. */
-    public static boolean hasOtherReplicationId(Succession succession, String id) {
+    private static boolean hasOtherReplicationId(Succession succession, String id) {
         return !id.isEmpty() && !succession.history().isEmpty() && !id.equals(succession.history());
     }
 }

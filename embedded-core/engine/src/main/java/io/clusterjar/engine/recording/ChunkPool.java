@@ -4,6 +4,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,8 @@ final class ChunkPool {
         int requests;
         /** The time of the last migration step in this chunk. */
         long lastMoveNs = Long.MIN_VALUE;
+        /** The time at which the {@link WriteArchive} received this chunk. */
+        long archivedNs;
     }
 
     private final int maxChunks;
@@ -63,10 +66,10 @@ final class ChunkPool {
     }
 
     /** Returns the archive that receives the evicted chunks from now on. */
-    synchronized WriteArchive archive() {
+    synchronized WriteArchive archive(LongSupplier nowNs) {
         WriteArchive kept = archive.get();
         if (kept == null) {
-            kept = new WriteArchive();
+            kept = new WriteArchive(nowNs);
             archive = new WeakReference<>(kept);
         }
         return kept;

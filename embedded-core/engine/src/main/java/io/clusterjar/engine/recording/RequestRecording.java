@@ -210,7 +210,7 @@ public final class RequestRecording {
     /** Starts to keep the writes that the ring evicts, for as long as the caller refers to the result. */
     public WriteArchive archiveWrites() {
         lineage.extendLimits();
-        return writes.archive();
+        return writes.archive(nowNs);
     }
 
     /** Decodes the migration steps and the selected writes, both of an archive and of the ring. */

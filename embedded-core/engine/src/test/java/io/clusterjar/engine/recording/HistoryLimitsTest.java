@@ -59,15 +59,17 @@ class HistoryLimitsTest {
 
     @Test
     void shouldDropTheOldestChunkWhenTheArchiveIsFull() {
-        WriteArchive archive = new WriteArchive();
+        WriteArchive archive = new WriteArchive(() -> nowNs);
         ChunkPool.Chunk oldest = new ChunkPool.Chunk();
+        nowNs = 5;
         ChunkPool.Chunk later = archive.exchange(oldest);
+        nowNs = 9;
         for (int i = 1; i < WriteArchive.MAX_CHUNKS; i++) {
             archive.exchange(later);
         }
-        assertThat(archive.hasOverflowed()).isFalse();
+        assertThat(archive.horizonNs()).isEqualTo(Long.MIN_VALUE);
 
         assertThat(archive.exchange(later)).isSameAs(oldest);
-        assertThat(archive.hasOverflowed()).isTrue();
+        assertThat(archive.horizonNs()).isEqualTo(5);
     }
 }
