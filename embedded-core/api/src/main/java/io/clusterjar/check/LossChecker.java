@@ -31,8 +31,10 @@ import java.util.Objects;
  *
  * <p>This class is for histories that were recorded elsewhere. For a running deployment,
  * {@link io.clusterjar.LostWrite#isPermitted}, {@link WriteLedger} and {@link Invariants#lostWritesAreExcused} apply the
- * same rules to its replication history. They also excuse losses after a promotion without an election, which no
- * timeout limits, losses in a slot migration whose source or target was replaced, and writes on replicas.
+ * same rules to its replication history. They also excuse losses in a slot migration whose source or target was
+ * replaced. After {@code CLUSTER FAILOVER TAKEOVER}, their window starts when the masters of all other shards know the
+ * successor. Outside a cluster, they excuse writes on replicas, and the window has no end, because no timeout stops a
+ * replaced master.
  *
  * @since 0.1.0
  */

@@ -117,6 +117,29 @@ class PermittedLossesTest {
     }
 
     @Test
+    void shouldLimitTheWindowOnceTheOtherMastersKnowOfATakeover() {
+        try (EmbeddedCluster cluster = TestHooks.injectBug(cluster(1), InjectedBug.SERVES_IN_A_MINORITY)
+                .startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            ClusterNode master = cluster.masterOf("k");
+            ClusterNode replica = cluster.replicasOf(master).get(0);
+            try (Fault cut = cluster.network().isolate(master)) {
+                replica.execute("CLUSTER", "FAILOVER", "TAKEOVER");
+                cluster.clock().advance(ofSeconds(1));
+                add(ledger, master, "a");
+                cluster.clock().advance(ofMinutes(1));
+                add(ledger, master, "b");
+            }
+
+            assertLosses(
+                    cluster,
+                    ledger,
+                    "a true: " + replica.name() + " took over before it had received the write",
+                    "b false: it was on " + master.name() + ", which was not replaced within the loss window");
+        }
+    }
+
+    @Test
     void shouldPermitTheWritesToAMasterThatSentinelsHaveReplaced() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
                 .replicas(1)
@@ -229,7 +252,12 @@ class PermittedLossesTest {
     }
 
     private static WriteArchive archiveOf(RedisDeployment deployment) {
-        return Handles.deployment(deployment).launcher().requests().recordingSwitch().start().archiveWrites();
+        return Handles.deployment(deployment)
+                .launcher()
+                .requests()
+                .recordingSwitch()
+                .start()
+                .archiveWrites();
     }
 
     @Test

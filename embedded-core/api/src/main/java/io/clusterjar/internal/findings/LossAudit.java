@@ -79,7 +79,8 @@ public final class LossAudit {
             if (evidence != null) {
                 explained.add(evidence);
             }
-            unexplained.add(evidence == null ? new Judgement(null, false, whyUnexplained(operation, executions)) : null);
+            unexplained.add(
+                    evidence == null ? new Judgement(null, false, whyUnexplained(operation, executions)) : null);
         }
         Iterator<Judgement> judged = new LossJudge(recording, search, contract, startNs)
                 .judge(explained)

@@ -11,6 +11,7 @@ import io.clusterjar.engine.recording.Move;
 import io.clusterjar.engine.recording.Position;
 import io.clusterjar.engine.recording.RecordedRequest;
 import io.clusterjar.engine.recording.RequestRecording;
+import io.clusterjar.engine.recording.Takeover;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.findings.LossRules.Judgement;
 import io.clusterjar.internal.findings.LossSearch.Verdict;
@@ -64,10 +65,26 @@ final class LossJudge {
                 !restart && handover.kind() != Handover.Kind.ELECTION);
         // A replaced master's failure detection starts before the succession; a restarted master's starts at it.
         long beforeNs = restart ? 0 : LossRules.detectionNs(contract);
-        return succession.withPause(Duration.ofNanos(recording
+        long knownNs = isUnlimited(handover) ? handover.atNs() : knownNs(handover);
+        long pausedNs = recording
                 .node(handover.master())
                 .pauses()
-                .delayNs(handover.atNs() - beforeNs, beforeNs + LossRules.windowNs(contract, succession))));
+                .delayNs(knownNs - beforeNs, beforeNs + LossRules.windowNs(contract, succession));
+        // The time that a takeover needs to spread postpones the end of the window, as a pause does.
+        return succession.withPause(Duration.ofNanos(knownNs - handover.atNs() + pausedNs));
+    }
+
+    /** Returns when the masters of the other shards could contradict the old master, or {@link Long#MAX_VALUE}. */
+    private static long knownNs(Handover handover) {
+        Takeover takeover = handover.takeover();
+        if (takeover != null) {
+            return takeover.knownNs();
+        }
+        return handover.kind() == Handover.Kind.FORCED ? Long.MAX_VALUE : handover.atNs();
+    }
+
+    private static boolean isUnlimited(Handover handover) {
+        return knownNs(handover) == Long.MAX_VALUE;
     }
 
     private Handover handoverOf(Succession succession) {
@@ -77,9 +94,7 @@ final class LossJudge {
     /** Returns a judgement for each write. */
     List<Judgement> judge(List<? extends Evidence> writes) {
         LossRules rules = new LossRules(
-                contract,
-                List.copyOf(handovers.keySet()),
-                succession -> handoverOf(succession).kind() == Handover.Kind.FORCED);
+                contract, List.copyOf(handovers.keySet()), succession -> isUnlimited(handoverOf(succession)));
         List<Judgement> judgements =
                 rules.judge(writes.stream().map(this::locate).toList());
         return IntStream.range(0, writes.size())
@@ -139,7 +154,10 @@ final class LossJudge {
         RecordedRequest write = discarded.write;
         Cause cause = discarded.verdict.cause();
         if (Objects.requireNonNull(write.position()).isLocal()) {
-            return permit("writes on a replica are not replicated");
+            return write.key() != null
+                            && recording.node(write.node()).clusterRole().isInCluster()
+                    ? new Judgement(null, false, write.node() + " is a cluster replica and must redirect writes")
+                    : permit("writes on a replica are not replicated");
         }
         if (cause == Cause.MIGRATION && !judgement.permitted()) {
             int slot = Objects.requireNonNull(write.key()).slot();

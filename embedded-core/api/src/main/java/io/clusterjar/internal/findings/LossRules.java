@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class LossRules {
     private final LossContract contract;
     private final List<Succession> successions;
-    private final Predicate<Succession> isForced;
+    private final Predicate<Succession> isUnlimited;
 
     /**
      * A lost write, which reached a master between {@code fromNs} and {@code toNs}.
@@ -68,11 +68,11 @@ public final class LossRules {
     /**
      * Creates the rules for one run.
      *
-     * @param isForced tests for a promotion without an election, after which no timeout stops the old master
+     * @param isUnlimited tests for a promotion after which no timeout stops the old master
      */
-    public LossRules(LossContract contract, List<Succession> successions, Predicate<Succession> isForced) {
+    public LossRules(LossContract contract, List<Succession> successions, Predicate<Succession> isUnlimited) {
         this.contract = contract;
-        this.isForced = isForced;
+        this.isUnlimited = isUnlimited;
         this.successions = successions.stream()
                 .sorted(Comparator.comparingLong(Succession::atNs))
                 .toList();
@@ -138,7 +138,7 @@ public final class LossRules {
         if (succession.isEmptyRestart()) {
             return sinceNs <= succession.atNs();
         }
-        return isForced.test(succession)
+        return isUnlimited.test(succession)
                 || sinceNs <= unawareUntilNs(succession)
                 || restarts(succession.master(), succession.atNs(), atNs)
                         .anyMatch(restart -> sinceNs <= unawareUntilNs(restart));

@@ -108,6 +108,13 @@ final class RecordingHost implements ReplicationSource {
         } else if (master != null) {
             recorder.clusterRole().onReplica(myself.id(), master.id());
         }
+        if (recorder.clusterRole().hasUnnoticedTakeovers()) {
+            recorder.clusterRole().noticeTakeovers(id -> {
+                KnownNode successor = state.lookup(id);
+                return successor != null && successor.slots().count() > 0;
+            });
+        }
+        recorder.clusterRole().setOwnsSlots(myself.slots().count() > 0);
         if (state.generation() != generation) {
             generation = state.generation();
             if (!state.myself().slots().equals(ownSlots)) {

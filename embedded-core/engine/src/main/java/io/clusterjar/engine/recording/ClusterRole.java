@@ -1,18 +1,27 @@
 package io.clusterjar.engine.recording;
 
 import io.clusterjar.engine.slot.SlotSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 
 /**
  * The epochs and slot migrations of one cluster node, across restarts. Changed on the node's thread. Other nodes read
- * its ID and its bumped epoch.
+ * its ID, its bumped epoch and whether it owns slots, and announce their takeovers.
  */
 public final class ClusterRole {
     private static final long REPLICA = -1;
 
+    /** A further takeover never counts as known, so it has no time limit. */
+    private static final int MAX_UNNOTICED = 64;
+
     private final RequestRecording recording;
     private final String node;
     private final SlotSet migratedSlots = new SlotSet();
+    private final Queue<Takeover> unnoticed = new ConcurrentLinkedQueue<>();
     private volatile String id = "";
+    private volatile boolean ownsSlots;
 
     /** The highest epoch that the node took without an election. */
     private volatile long bumpedEpoch;
@@ -70,9 +79,46 @@ public final class ClusterRole {
                             "",
                             0,
                             Position.EMPTY,
-                            recording.lineage().lastTerm()));
+                            recording.lineage().lastTerm(),
+                            null));
         }
         masterEpoch = REPLICA;
+    }
+
+    /** Notes whether the node owns slots, and therefore counts towards a majority. */
+    public void setOwnsSlots(boolean owns) {
+        if (ownsSlots != owns) { // avoids a volatile write in every iteration
+            ownsSlots = owns;
+        }
+    }
+
+    /** Starts to track when the other masters learn that this node has replaced {@code master}. */
+    Takeover announceTakeover(String master) {
+        List<ClusterRole> others = recording.clusterRoles().stream()
+                .filter(role -> role.ownsSlots && role != this && !role.node.equals(master))
+                .toList();
+        Takeover takeover = new Takeover(id, others.size());
+        for (ClusterRole other : others) {
+            if (other.unnoticed.size() < MAX_UNNOTICED) {
+                other.unnoticed.add(takeover);
+            }
+        }
+        return takeover;
+    }
+
+    /** Returns true if there is a takeover that this node has not learned of. */
+    public boolean hasUnnoticedTakeovers() {
+        return !unnoticed.isEmpty();
+    }
+
+    /** Notes the takeovers whose successors, given by node ID, own slots in this node's view. */
+    public void noticeTakeovers(Predicate<String> isOwner) {
+        for (Takeover takeover : unnoticed) {
+            if (isOwner.test(takeover.successorId)) {
+                unnoticed.remove(takeover);
+                takeover.onNoticed(recording.nowNs());
+            }
+        }
     }
 
     /** Notes that the node is the source or the target of a migration of these slots. */

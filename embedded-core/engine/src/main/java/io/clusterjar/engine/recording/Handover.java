@@ -1,5 +1,7 @@
 package io.clusterjar.engine.recording;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A moment at which one data set took the place of another: a promotion or a restart.
  *
@@ -9,6 +11,7 @@ package io.clusterjar.engine.recording;
  * @param offset the successor's replication offset
  * @param data the successor's data
  * @param lastTerm the number of the latest term that began earlier
+ * @param takeover the spread of a {@link Kind#FORCED} promotion in a cluster, otherwise null
  */
 public record Handover(
         Kind kind,
@@ -18,7 +21,8 @@ public record Handover(
         String replicationId,
         long offset,
         Position data,
-        int lastTerm) {
+        int lastTerm,
+        @Nullable Takeover takeover) {
     /** The ways in which a node takes over. */
     public enum Kind {
         /** A cluster replica won an election after its master had failed. */

@@ -264,6 +264,7 @@ public final class NodeRecorder {
 
     /** Records that this node, with the data of its {@link #history}, takes the place of {@code master}. */
     void addHandover(Handover.Kind kind, String master, ReplicationSource state) {
+        boolean isTakeover = kind == Handover.Kind.FORCED && clusterRole().isInCluster();
         recording
                 .lineage()
                 .add(new Handover(
@@ -274,7 +275,8 @@ public final class NodeRecorder {
                         state.replicationId(),
                         state.offset(),
                         history.position(),
-                        recording.lineage().lastTerm()));
+                        recording.lineage().lastTerm(),
+                        isTakeover ? clusterRole().announceTakeover(master) : null));
     }
 
     // ---- migration

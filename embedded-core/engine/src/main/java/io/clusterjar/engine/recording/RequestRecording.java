@@ -87,6 +87,10 @@ public final class RequestRecording {
         return null;
     }
 
+    synchronized List<ClusterRole> clusterRoles() {
+        return nodes.values().stream().map(NodeRecorder::clusterRole).toList();
+    }
+
     public long nowNs() {
         return nowNs.getAsLong();
     }

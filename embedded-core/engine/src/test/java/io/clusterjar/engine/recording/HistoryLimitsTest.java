@@ -43,7 +43,7 @@ class HistoryLimitsTest {
 
     @Test
     void shouldKeepMoreHistoryOnlyForAnArchive() {
-        Handover restart = new Handover(Handover.Kind.RESTART, 0, "node-1", "node-1", "", 0, Position.EMPTY, 0);
+        Handover restart = new Handover(Handover.Kind.RESTART, 0, "node-1", "node-1", "", 0, Position.EMPTY, 0, null);
         for (int i = 0; i <= Lineage.MAX_HANDOVERS; i++) {
             recording.lineage().add(restart);
             pause(2L * i, 2L * i + 1);
