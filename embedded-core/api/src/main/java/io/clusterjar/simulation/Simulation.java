@@ -176,7 +176,8 @@ public final class Simulation {
 
     /**
      * Sets how long the deployment may take to converge after all faults are healed. The default is 20 node timeouts
-     * plus one minute; with sentinels, three failover timeouts are added.
+     * plus one minute; with sentinels, three failover timeouts are added. A shorter limit can fail a correct run: as in
+     * Redis, sentinels wait one failover timeout before they reconfigure a replica that missed a failover.
      *
      * @param limit zero to 50 years
      */

@@ -140,6 +140,24 @@ class PermittedLossesTest {
     }
 
     @Test
+    void shouldNotPermitALateWriteWhenTheReplacedMasterThenCrashes() {
+        try (EmbeddedCluster cluster = TestHooks.injectBug(cluster(1), InjectedBug.SERVES_IN_A_MINORITY)
+                .startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            ClusterNode master = cluster.masterOf("k");
+            try (Fault cut = cluster.network().isolate(master)) {
+                cluster.clock().advance(ofMinutes(1));
+                add(ledger, master, "a");
+                master.crash();
+            }
+
+            assertThat(losses(ledger))
+                    .containsExactly(
+                            "a false: it was on " + master.name() + ", which was not replaced within the loss window");
+        }
+    }
+
+    @Test
     void shouldPermitTheWritesToAMasterThatSentinelsHaveReplaced() {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
                 .replicas(1)

@@ -167,12 +167,22 @@ final class LossJudge {
         if (judgement.succession() != null) {
             return judgement;
         }
-        if (cause == Cause.CRASH || cause == Cause.RESTART) {
+        if ((cause == Cause.CRASH || cause == Cause.RESTART) && !wasReplacedBefore(write)) {
             return permit("it had not been persisted");
         }
         return recording.node(write.node()).clusterRole().isInCluster()
                 ? judgement
                 : permit("outside a cluster, nothing limits the loss when a master is replaced");
+    }
+
+    /** Returns true if another node had taken the place of a write's master when it executed the write. */
+    private boolean wasReplacedBefore(RecordedRequest write) {
+        long promotedNs = promotedNs(write.node(), write.atNs());
+        return handovers.keySet().stream()
+                .anyMatch(succession -> !succession.isEmptyRestart()
+                        && succession.master().equals(write.node())
+                        && succession.atNs() > promotedNs
+                        && succession.atNs() < write.atNs() - startNs);
     }
 
     /** The migration steps of an evicted write are unknown, so any migration of its slot may have lost it. */

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.recording;
 
 import io.clusterjar.engine.slot.SlotSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -113,9 +114,10 @@ public final class ClusterRole {
 
     /** Notes the takeovers whose successors, given by node ID, own slots in this node's view. */
     public void noticeTakeovers(Predicate<String> isOwner) {
-        for (Takeover takeover : unnoticed) {
+        for (Iterator<Takeover> all = unnoticed.iterator(); all.hasNext(); ) {
+            Takeover takeover = all.next();
             if (isOwner.test(takeover.successorId)) {
-                unnoticed.remove(takeover);
+                all.remove();
                 takeover.onNoticed(recording.nowNs());
             }
         }
