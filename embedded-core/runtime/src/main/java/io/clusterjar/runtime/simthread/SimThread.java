@@ -31,6 +31,12 @@ public final class SimThread {
     private static final int MAX_STOP_REQUESTS = 1_000;
     private static final List<String> INTERNAL_CLASSES =
             List.of(SimThread.class.getName(), SimThreads.class.getName(), Signal.class.getName());
+    private static final List<String> LIBRARY_PREFIXES = List.of(
+            "java.",
+            "jdk.",
+            "io.clusterjar.internal.",
+            "io.clusterjar.simulation.SeedRun",
+            "io.clusterjar.simulation.client.");
 
     /** The code of a simulated thread. An exception becomes the thread's failure. */
     @FunctionalInterface
@@ -250,10 +256,7 @@ public final class SimThread {
     public String location() {
         for (StackTraceElement frame : thread.getStackTrace()) {
             String type = frame.getClassName();
-            if (!type.startsWith("java.")
-                    && !type.startsWith("jdk.")
-                    && !type.startsWith("io.clusterjar.internal.")
-                    && !INTERNAL_CLASSES.contains(type)) {
+            if (LIBRARY_PREFIXES.stream().noneMatch(type::startsWith) && !INTERNAL_CLASSES.contains(type)) {
                 return text(frame);
             }
         }
