@@ -15,7 +15,6 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** Builds the simulation that a {@link SimulatedCluster} declares. */
 final class SimulationRequest {
-    private static final String STANDARD = "standard";
     private static final Duration DURATION_WITH_FAULTS = Duration.ofMinutes(1);
     private static final Duration DURATION_WITHOUT_FAULTS = Duration.ofHours(1);
 
@@ -42,7 +41,7 @@ final class SimulationRequest {
                         (EmbeddedClusterBuilder) description().builder(ReflectiveFactory::newInstance))
                 .endsWithThreads();
         if (!faults.isEmpty()) {
-            simulation = simulation.faults(faults(faults));
+            simulation = simulation.faults(FaultSource.parse(faults));
         }
         simulation = simulation.duration(duration(faults.isEmpty()));
         List<Invariant> invariants = new ArrayList<>();
@@ -59,14 +58,6 @@ final class SimulationRequest {
     DeploymentDescription description() {
         return AnnotationBinder.bind(
                 DeploymentMode.CLUSTER, annotation, "seeds", "faults", "duration", "invariants", "setup");
-    }
-
-    private static FaultSource faults(String text) {
-        if (!text.startsWith(STANDARD) && !text.startsWith("@")) {
-            throw new IllegalArgumentException("faults=\"" + text + "\" must be a fault mix such as \"" + STANDARD
-                    + "\" or a fault plan such as \"@5s+20s crash master(cart:42)\"");
-        }
-        return FaultSource.parse(text);
     }
 
     private Duration duration(boolean withoutFaults) {

@@ -10,13 +10,15 @@ import java.util.Objects;
  */
 public sealed interface FaultSource permits FaultPlan, FaultMix {
     /**
-     * Parses a mix if the text starts with the word {@code standard}, otherwise a plan.
+     * Parses a mix if the text starts with the word {@code standard}, otherwise a plan. Lines that start with
+     * {@code #} are comments.
      *
      * @throws IllegalArgumentException if the text is malformed
      */
     static FaultSource parse(String text) {
         Objects.requireNonNull(text, "text");
-        return text.trim().split("\\s", 2)[0].equals(FaultMix.STANDARD) ? FaultMix.parse(text) : FaultPlan.parse(text);
+        String mix = text.replaceFirst("^\ufeff", "").replaceAll("(?md)^[ \\t]*#[^\\r\\n]*", "").trim();
+        return mix.split("\\s", 2)[0].equals(FaultMix.STANDARD) ? FaultMix.parse(mix) : FaultPlan.parse(text);
     }
 
     /** Returns the plan for a seed. Equal arguments always produce the same plan. */

@@ -54,6 +54,12 @@ class FaultPlanTest {
     }
 
     @Test
+    void shouldSkipCommentsWhenTheyPrecedeAPlanOrAMix() {
+        assertThat(FaultSource.parse("# c\n@2s+20s crash node-1")).isEqualTo(FaultPlan.parse("@2s+20s crash node-1"));
+        assertThat(FaultSource.parse("\ufeff# c\r\nstandard\r\n")).isInstanceOf(FaultMix.class);
+    }
+
+    @Test
     void shouldRejectANumberThatOverflows() {
         assertThatThrownBy(() -> FaultPlan.parse("@1+1 move node-1 from=99999999999"))
                 .isInstanceOf(IllegalArgumentException.class)
