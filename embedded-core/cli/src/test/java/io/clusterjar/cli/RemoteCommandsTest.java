@@ -217,6 +217,11 @@ class RemoteCommandsTest {
                 .content(UTF_8)
                 .contains("class RecordedTest", ".crash(")
                 .isEqualToNormalizingNewlines(run("export-test").succeeds());
+        for (String name : new String[] {"SessionTest", "my-test", "class", "record", "Test"}) {
+            Path named = home.resolve(name + ".java");
+            run("export-test", "-o", named.toString()).succeeds();
+            assertThat(named).content(UTF_8).contains("\nclass " + (name.equals("SessionTest") ? name : "RecordedTest") + " {");
+        }
         assertThat(run("timeline --width 100").succeeds()).contains("crashed");
         assertThat(run("timeline", "-o", home.toString()).fails(1)).contains("cannot write " + home);
     }

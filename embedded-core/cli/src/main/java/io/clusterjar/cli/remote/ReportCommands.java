@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import javax.lang.model.SourceVersion;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -150,7 +151,7 @@ final class ReportCommands {
 
     @Command(
             name = "export-test",
-            description = {"Export the actions so far as a JUnit test."},
+            description = {"Export the actions so far as a JUnit test.", "With -o, the class is named after the file."},
             footer = {"", "Examples:", "  clusterjar export-test -o src/test/java/RecordedTest.java"})
     static final class ExportTest extends RemoteCommand {
         @Option(
@@ -162,8 +163,19 @@ final class ReportCommands {
 
         @Override
         int run(ApiClient api, Context context) {
-            writeDocument(api.send("GET", "/v1/actions/junit", null), file, context);
+            String source = api.send("GET", "/v1/actions/junit", null);
+            writeDocument(file == null ? source : namedAfter(file, source), file, context);
             return ExitCode.OK;
+        }
+
+        /** Gives the class the file's name, unless Java forbids that name or the source imports it. */
+        private static String namedAfter(Path file, String source) {
+            String name = String.valueOf(file.getFileName()).replaceFirst("\\.java$", "");
+            boolean valid = SourceVersion.isIdentifier(name)
+                    && !SourceVersion.isKeyword(name)
+                    && !name.matches("var|yield|record|sealed|permits")
+                    && !source.contains("." + name + ";\n");
+            return valid ? source.replace("\nclass RecordedTest {", "\nclass " + name + " {") : source;
         }
     }
 
