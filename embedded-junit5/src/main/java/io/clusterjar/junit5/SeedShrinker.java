@@ -90,6 +90,7 @@ final class SeedShrinker {
         minimal.plan()
                 .steps()
                 .forEach(step -> out.append("  fault ").append(step).append('\n'));
+        shrunk.deploymentChange().ifPresent(change -> out.append(change).append('\n'));
         return out.toString();
     }
 

@@ -64,6 +64,7 @@ final class TextReport {
             out.println("  Shrunk from " + faults(shrunk.before()) + " to " + faults(shrunk.after()) + " in "
                     + Text.count(shrunk.runs(), "run") + ":");
             printPlan(shrunk.after());
+            shrunk.deploymentChange().ifPresent(change -> out.println("  " + change));
             printMessage(shrunk.after());
             out.println("  Replay the shrunk run: "
                     + replayCommand.apply(shrunk.after().replayLine()));
