@@ -42,6 +42,12 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void shouldSuggestTheCorrectionWhenAnOptionNameIsMissing() {
+        assertThat(run("chaos plan.txt").fails(2)).contains("use --file plan.txt");
+        assertThat(run("inject latency node-1 200ms").fails(2)).contains("latency=200ms");
+    }
+
+    @Test
     void shouldShowNodesAndFaultsWhenStatusRuns() throws IOException {
         cluster.client().execute("SET", "b", "1");
         cluster.node("node-6").crash();

@@ -9,8 +9,9 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * One step of a fault plan. The text form is {@code @<at>+<lasting> <fault>}, such as
- * {@code @5s+30s isolate node-1}. A time without a unit is in milliseconds.
+ * One step of a fault plan. The text form is {@code @<start>+<length> <fault>}, such as
+ * {@code @5s+30s isolate node-1}. With a fault of release 0.1.0 under its old name, a time without a unit is in
+ * milliseconds. Other faults require units.
  *
  * @param at the start time, relative to the start of the run; zero to 50 years
  * @param lasting how long the fault is active; zero to 50 years
@@ -40,16 +41,24 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
         int plus = words[0].indexOf('+');
         if (!words[0].startsWith("@") || plus < 0 || words.length < 2) {
             throw new IllegalArgumentException(
-                    "step=" + text + " must be @<at>+<lasting>, a space and a fault, such as @5s+30s isolate node-1");
+                    "step=" + text + " must be @<start>+<length>, a space and a fault, such as @5s+30s isolate node-1");
         }
         try {
+            FaultSpec fault = FaultSpec.parse(words[1]);
+            boolean old = !(fault instanceof GeneralSpec)
+                    && words[1].split("\\s", 2)[0].equalsIgnoreCase(LegacySyntax.verb(FaultValue.of(fault)));
             return new FaultStep(
-                    Durations.parse("at", LegacySyntax.withUnit(words[0].substring(1, plus), "ms")),
-                    Durations.parse("lasting", LegacySyntax.withUnit(words[0].substring(plus + 1), "ms")),
-                    FaultSpec.parse(words[1]));
+                    time("start", words[0].substring(1, plus), old), time("length", words[0].substring(plus + 1), old), fault);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("step=" + text + ": " + e.getMessage(), e);
         }
+    }
+
+    private static Duration time(String name, String text, boolean unitIsOptional) {
+        if (!unitIsOptional && text.matches("\\+?0*[1-9][0-9]*")) {
+            throw new IllegalArgumentException(name + "=" + text + " needs a unit, such as " + text + "s or " + text + "ms");
+        }
+        return Durations.parse(name, LegacySyntax.withUnit(text, "ms"));
     }
 
     /** Returns the text in replay lines and hashes: that of release 0.1.0, if that release has the fault. */

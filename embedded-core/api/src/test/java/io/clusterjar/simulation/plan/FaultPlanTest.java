@@ -53,6 +53,20 @@ class FaultPlanTest {
         assertThat(FaultPlan.parse(plan.toString())).isEqualTo(plan);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "@0+60 latency node-1 rest latency=200ms | length=60 needs a unit, such as 60s or 60ms",
+                "@5+1s isolate node-1 | start=5 needs a unit",
+                "@0+1s latency node-1 200ms | such as latency=200ms",
+                "@0+1s loss node-1 rest 0.1 | such as probability=0.1",
+                "crash node-1 | must be @<start>+<length>"
+            })
+    void shouldSuggestTheCorrectionWhenAStepIsMalformed(String step, String hint) {
+        assertThatThrownBy(() -> FaultPlan.parse(step)).hasMessageContaining(hint);
+    }
+
     @Test
     void shouldSkipCommentsWhenTheyPrecedeAPlanOrAMix() {
         assertThat(FaultSource.parse("# c\n@2s+20s crash node-1")).isEqualTo(FaultPlan.parse("@2s+20s crash node-1"));

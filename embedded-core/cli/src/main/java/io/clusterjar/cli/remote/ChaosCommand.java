@@ -56,6 +56,9 @@ final class ChaosCommand extends JsonCommand {
     @Override
     void validate() {
         require(text == null || file == null, "PLAN cannot be combined with --file");
+        require(
+                text == null || !text.matches("[^@#\\s]*[./\\\\]\\S*"),
+                "PLAN is the text of a plan; to read a file, use --file " + text);
         require(!stop || (text == null && file == null), "--stop takes no plan");
         require(
                 text != null || file != null || (seed == null && duration == null && speed == null),

@@ -65,6 +65,7 @@ public final class FaultSyntax {
                 type.parameters().stream().filter(Parameter::isPositional).toList();
         Map<String, Object> arguments = new LinkedHashMap<>();
         words.options.forEach((name, value) -> arguments.put(name, decode(type.parameter(name), value)));
+        requireOptionNames(words, type);
         for (int i = 0; i < words.targets.size(); i++) {
             if (i == targets.size() || arguments.put(targets.get(i).name(), words.targets.get(i)) != null) {
                 throw new IllegalArgumentException(words.targets.get(i) + " is unexpected; " + type.name() + " takes "
@@ -73,6 +74,19 @@ public final class FaultSyntax {
             }
         }
         return FaultValue.of(type.kind(), arguments);
+    }
+
+    /** Rejects a number among the targets if it is probably the value of a missing option. */
+    private static void requireOptionNames(Words words, FaultType type) {
+        for (Parameter option : type.parameters()) {
+            if (option.isRequired() && !option.isPositional() && !words.options.containsKey(option.name())) {
+                for (String word : words.targets) {
+                    if (word.matches("-?[0-9].*")) {
+                        throw new IllegalArgumentException(word + " is not a target; write an option with its name, such as " + option.name() + "=" + word);
+                    }
+                }
+            }
+        }
     }
 
     private static Words words(String text) {
