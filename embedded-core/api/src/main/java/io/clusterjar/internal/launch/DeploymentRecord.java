@@ -83,6 +83,6 @@ public record DeploymentRecord(String directory, String description, List<Intege
 
     IllegalArgumentException mismatch(String found, String requested) {
         return new IllegalArgumentException("directory=" + directory + " contains " + found
-                + ", but the builder requests " + requested + ". Configure the same topology or use another directory");
+                + ", but the settings request " + requested + ". Configure the same topology or use another directory");
     }
 }

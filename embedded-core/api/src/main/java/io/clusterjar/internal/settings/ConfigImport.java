@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * sentinel. Used once, by one thread.
  */
 final class ConfigImport implements RedisConfParser.Host {
-    private static final String EXPLICIT = "the builder sets it";
+    private static final String EXPLICIT = "an explicit setting overrides it";
 
     /** The use of the files' {@code tls-*} directives. */
     enum TlsMode {
@@ -168,7 +168,7 @@ final class ConfigImport implements RedisConfParser.Host {
         if (!tls) {
             return tlsMode == TlsMode.INHERITED
                     ? "sentinels use the TLS settings of the nodes"
-                    : "nodes use TLS only with port 0 or tls()";
+                    : "nodes use TLS only with port 0, tls() or --tls";
         }
         return TlsConfigurer.CERTIFICATE_KEYS.contains(key) ? certificateReason : null;
     }
@@ -176,7 +176,7 @@ final class ConfigImport implements RedisConfParser.Host {
     /** Returns the reason why the files' certificates are not used, or null if they are. */
     private @Nullable String certificateReason() {
         if (draft.sets(ConfigKey.TLS_CERT_FILE)) {
-            return "the builder sets the certificates";
+            return "explicit settings select the certificates";
         }
         boolean missing = order.stream().anyMatch(directive -> {
             ConfigKey key = config.find(directive.name());
@@ -186,7 +186,7 @@ final class ConfigImport implements RedisConfParser.Host {
                     && namesFile(key, directive)
                     && find(directive) == null;
         });
-        return missing && tlsMode == TlsMode.REQUESTED ? "a file is missing, so tls() generates certificates" : null;
+        return missing && tlsMode == TlsMode.REQUESTED ? "a file is missing, so the deployment generates certificates" : null;
     }
 
     /** Returns the reason why a directive other than a parameter is not applied, or null. */
@@ -233,8 +233,8 @@ final class ConfigImport implements RedisConfParser.Host {
                     .error(directive.name() + " " + directive.argument(0) + ": No such file. Put it beside "
                             + directive.file() + ", or "
                             + (key == ConfigKey.ACLFILE
-                                    ? "set it with aclFile(..)"
-                                    : "call tls() to use generated certificates"));
+                                    ? "set it with aclFile(..) or --acl-file"
+                                    : "use tls() or --tls for generated certificates"));
         }
         if (key == ConfigKey.ACLFILE) {
             aclFile = file;

@@ -28,9 +28,9 @@ final class DeploymentDirectives {
             case DAEMONIZE, SUPERVISED, PIDFILE, OOM_SCORE_ADJ -> "the deployment manages the nodes";
             case LOGFILE, SYSLOG_ENABLED -> "the deployment manages the log";
             case DIR, DBFILENAME, APPENDFILENAME, APPENDDIRNAME, CLUSTER_CONFIG_FILE ->
-                "storage(..) determines where nodes store their files";
-            case REPLICAOF, CLUSTER_ENABLED -> "the builder determines the topology";
-            case REPL_DISKLESS_SYNC_DELAY -> "it would delay every start and reset; set it with config(..) if needed";
+                "the deployment determines where nodes store their files";
+            case REPLICAOF, CLUSTER_ENABLED -> "the deployment determines the topology";
+            case REPL_DISKLESS_SYNC_DELAY -> "it would delay every start and reset; set it with config(..) or --config if needed";
             case TLS_CLUSTER, TLS_REPLICATION -> "links between nodes follow the client port";
             case ACTIVEDEFRAG,
                     HASH_SEED,

@@ -73,7 +73,7 @@ public final class SentinelImport {
                             "known-replica",
                             "known-slave",
                             "known-sentinel" -> "saved state of another deployment";
-                    default -> isExplicit.test(option) ? "the builder sets it" : "";
+                    default -> isExplicit.test(option) ? "an explicit setting overrides it" : "";
                 };
         if (!reason.isEmpty()) {
             overridden.add(directive.overridden(reason));

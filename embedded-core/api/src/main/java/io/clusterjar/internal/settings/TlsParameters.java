@@ -65,7 +65,7 @@ final class TlsParameters {
             throw new IllegalArgumentException(key.configName() + "=" + config.text(key)
                     + (usesTls
                             ? ": the nodes accept only TLS connections. Remove it, or do not use TLS"
-                            : ": the nodes have no TLS port. Remove it, or call tls()"));
+                            : ": the nodes have no TLS port. Remove it, or enable TLS with tls() or --tls"));
         }
     }
 }

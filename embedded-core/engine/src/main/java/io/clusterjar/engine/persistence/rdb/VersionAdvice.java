@@ -67,8 +67,8 @@ public final class VersionAdvice {
                 .orElse("");
     }
 
-    /** Returns the instruction to use a profile, for the builder and for the system property. */
+    /** Returns the instruction to use a profile, for the builder, the system property and the command line. */
     public static String select(ServerProfile profile) {
-        return "select ServerVersion." + profile.name() + " or -Dclusterjar.version=" + profile.id();
+        return "select ServerVersion." + profile.name() + ", -Dclusterjar.version=" + profile.id() + " or --server-version " + profile.id();
     }
 }
