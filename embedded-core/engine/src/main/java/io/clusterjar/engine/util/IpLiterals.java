@@ -38,15 +38,16 @@ public final class IpLiterals {
         if (gap >= 0 && text.indexOf("::", gap + 1) >= 0) {
             return false;
         }
-        String withoutGap = gap < 0 ? text : (text.substring(0, gap) + ":" + text.substring(gap + 2));
+        // The gap stands for at least one group of zeros.
+        String withoutGap = gap < 0
+                ? text
+                : text.substring(0, gap) + (gap == 0 ? "0" : ":0") + (gap + 2 == text.length() ? "" : ":") + text.substring(gap + 2);
         int groups = 0;
         String[] parts = withoutGap.split(":", -1);
         for (int i = 0; i < parts.length; i++) {
             String part = parts[i];
             if (part.isEmpty()) {
-                if (gap < 0) {
-                    return false;
-                }
+                return false;
             } else if (i == parts.length - 1 && part.indexOf('.') >= 0) {
                 if (!isIpv4(part)) {
                     return false;
@@ -58,6 +59,6 @@ public final class IpLiterals {
                 groups++;
             }
         }
-        return gap < 0 ? groups == 8 : groups < 8;
+        return gap < 0 ? groups == 8 : groups <= 8;
     }
 }
