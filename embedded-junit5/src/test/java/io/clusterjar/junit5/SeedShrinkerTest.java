@@ -15,7 +15,7 @@ import redis.clients.jedis.UnifiedJedis;
 
 /** Shrinking the fault plan of a failed {@code @SimulatedCluster} test. */
 class SeedShrinkerTest {
-    private static final String FAULTS = "@100+500 pause node-2; @1000+2000 crash node-1; @1500+500 pause node-3";
+    private static final String FAULTS = "# A comment\n@100+500 pause node-2; @1000+2000 crash node-1; @1500+500 pause node-3";
 
     static class OneRelevantFaultCase {
         @SimulatedCluster(seeds = "1", faults = FAULTS, duration = "5s")
@@ -67,6 +67,7 @@ class SeedShrinkerTest {
         assertThat(shrunk)
                 .contains("[the first runs]")
                 .contains("from 3 faults to those below")
+                .contains("The deployment was reduced from 3 masters with 1 replica each to 1 master without replicas.")
                 .contains("reproduce with -Dclusterjar.replay set to\nclusterjar-replay: v=3 by=")
                 .containsPattern("  fault @\\d+ms\\+\\d+ms crash node-1\n")
                 .doesNotContain("pause");

@@ -296,7 +296,7 @@ class ConfigFileTest {
     void shouldAskForTlsWhenTheCertificatesOfATlsOnlyFileAreMissing() throws IOException {
         Path file = write("redis.conf", "port 0", "tls-port 6379", "tls-cert-file /no/such/redis.crt");
         EmbeddedRedisBuilder builder = EmbeddedRedis.builder().configFile(file);
-        assertThatIllegalArgumentException().isThrownBy(builder::spec).withMessageContaining("call tls()");
+        assertThatIllegalArgumentException().isThrownBy(builder::spec).withMessageContaining("use tls() or --tls");
         try (EmbeddedRedis redis = builder.tls().start()) {
             assertThat(redis.tls().isGenerated()).isTrue();
             assertThat(parameter(redis.node(0), "tls-auth-clients")).isEqualTo("yes");
