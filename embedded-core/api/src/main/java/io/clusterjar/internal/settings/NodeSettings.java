@@ -141,7 +141,7 @@ public final class NodeSettings {
             if (!config.text(ConfigKey.REQUIREPASS).isEmpty()
                     && config.imported().password() == null) {
                 throw new IllegalArgumentException("requirepass without masterauth: replicas cannot authenticate to "
-                        + "their masters; use password(..)");
+                        + "their masters; use password(..) or --password");
             }
             if (nodes > 1 && !isDefaultUserOpen()) {
                 throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas "

@@ -48,7 +48,7 @@ final class TlsParameters {
             if (own.sets(ConfigKey.TLS_PORT)) {
                 throw new IllegalArgumentException("tls-port=" + sentinel.text(ConfigKey.TLS_PORT)
                         + ": with TLS on the nodes, the only port of each sentinel uses TLS too. Remove it, and"
-                        + " choose the ports with sentinelPort(..)");
+                        + " choose the ports with sentinelPort(..) or --sentinel-port");
             }
             sentinel.set(ConfigKey.PORT, 0);
             for (ConfigKey key : TlsConfigurer.OTHER_KEYS) {

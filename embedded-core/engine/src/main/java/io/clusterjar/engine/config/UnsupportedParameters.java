@@ -26,8 +26,8 @@ final class UnsupportedParameters {
         reject("outgoing connections use the listening address", ConfigKey.BIND_SOURCE_ADDR);
         reject("socket marks are not supported", ConfigKey.SOCKET_MARK_ID);
         reject(PROCESS, ConfigKey.DAEMONIZE, ConfigKey.PIDFILE);
-        reject("use directory(..) on the builder", ConfigKey.DIR);
-        reject("use replicas(..) on the builder, or the REPLICAOF command", ConfigKey.REPLICAOF);
+        reject("use directory(..) or --directory", ConfigKey.DIR);
+        reject("use replicas(..), --replicas or the REPLICAOF command", ConfigKey.REPLICAOF);
         reject(LOG, ConfigKey.LOGFILE, ConfigKey.SYSLOG_ENABLED);
         reject("Invalid locale name", ConfigKey.LOCALE_COLLATE);
         reject(
