@@ -15,7 +15,8 @@ import redis.clients.jedis.UnifiedJedis;
 
 /** Shrinking the fault plan of a failed {@code @SimulatedCluster} test. */
 class SeedShrinkerTest {
-    private static final String FAULTS = "# A comment\n@100+500 pause node-2; @1000+2000 crash node-1; @1500+500 pause node-3";
+    private static final String FAULTS =
+            "# A comment\n@100+500 pause node-2; @1000+2000 crash node-1; @1500+500 pause node-3";
 
     static class OneRelevantFaultCase {
         @SimulatedCluster(seeds = "1", faults = FAULTS, duration = "5s")

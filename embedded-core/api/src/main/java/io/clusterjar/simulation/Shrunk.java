@@ -1,12 +1,12 @@
 package io.clusterjar.simulation;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Optional;
 import io.clusterjar.engine.port.time.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The result of {@link Simulation#shrink}: a failure and the smallest equivalent failure found.
@@ -45,7 +45,9 @@ public record Shrunk(SeedResult before, SeedResult after, Simulation simulation,
     public Optional<String> deploymentChange() {
         String from = deployment(before);
         String to = deployment(after);
-        return from.equals(to) ? Optional.empty() : Optional.of("The deployment was reduced from " + from + " to " + to + ".");
+        return from.equals(to)
+                ? Optional.empty()
+                : Optional.of("The deployment was reduced from " + from + " to " + to + ".");
     }
 
     private static String deployment(SeedResult result) {
@@ -55,7 +57,10 @@ public record Shrunk(SeedResult before, SeedResult after, Simulation simulation,
         }
         int masters = Integer.parseInt(size.group(1));
         int replicas = Integer.parseInt(size.group(2));
-        return count(masters, "master") + (replicas == 0 ? " without replicas" : " with " + count(replicas, "replica") + (masters == 1 ? "" : " each"));
+        return count(masters, "master")
+                + (replicas == 0
+                        ? " without replicas"
+                        : " with " + count(replicas, "replica") + (masters == 1 ? "" : " each"));
     }
 
     private static String count(int count, String noun) {

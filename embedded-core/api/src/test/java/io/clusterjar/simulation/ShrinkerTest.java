@@ -56,8 +56,10 @@ class ShrinkerTest {
                 .hasValueSatisfying(found -> assertThat(found.invariant()).isEqualTo("not-both-down"));
         assertThat(shrunk.after().violatedAt()).isLessThan(Duration.ofSeconds(1));
         assertThat(shrunk.after().replayLine()).contains("size=2x0:1x1");
-        assertThat(shrunk.report()).containsPattern("\nThe deployment was reduced from 3 masters .* to 2 masters without replicas.\n");
-        assertThat(new Shrunk(failure, failure, simulation, 0, shrunk.steps()).deploymentChange()).isEmpty();
+        assertThat(shrunk.report())
+                .containsPattern("\nThe deployment was reduced from 3 masters .* to 2 masters without replicas.\n");
+        assertThat(new Shrunk(failure, failure, simulation, 0, shrunk.steps()).deploymentChange())
+                .isEmpty();
         assertThat(shrunk.report())
                 .contains("34 faults to 2 faults")
                 .contains("reproduce with simulation.replay(line):\n"

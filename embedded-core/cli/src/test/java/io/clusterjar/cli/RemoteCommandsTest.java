@@ -226,7 +226,9 @@ class RemoteCommandsTest {
         for (String name : new String[] {"SessionTest", "my-test", "class", "record", "Test"}) {
             Path named = home.resolve(name + ".java");
             run("export-test", "-o", named.toString()).succeeds();
-            assertThat(named).content(UTF_8).contains("\nclass " + (name.equals("SessionTest") ? name : "RecordedTest") + " {");
+            assertThat(named)
+                    .content(UTF_8)
+                    .contains("\nclass " + (name.equals("SessionTest") ? name : "RecordedTest") + " {");
         }
         assertThat(run("timeline --width 100").succeeds()).contains("crashed");
         assertThat(run("timeline", "-o", home.toString()).fails(1)).contains("cannot write " + home);

@@ -186,7 +186,9 @@ final class ConfigImport implements RedisConfParser.Host {
                     && namesFile(key, directive)
                     && find(directive) == null;
         });
-        return missing && tlsMode == TlsMode.REQUESTED ? "a file is missing, so the deployment generates certificates" : null;
+        return missing && tlsMode == TlsMode.REQUESTED
+                ? "a file is missing, so the deployment generates certificates"
+                : null;
     }
 
     /** Returns the reason why a directive other than a parameter is not applied, or null. */

@@ -30,7 +30,8 @@ final class DeploymentDirectives {
             case DIR, DBFILENAME, APPENDFILENAME, APPENDDIRNAME, CLUSTER_CONFIG_FILE ->
                 "the deployment determines where nodes store their files";
             case REPLICAOF, CLUSTER_ENABLED -> "the deployment determines the topology";
-            case REPL_DISKLESS_SYNC_DELAY -> "it would delay every start and reset; set it with config(..) or --config if needed";
+            case REPL_DISKLESS_SYNC_DELAY ->
+                "it would delay every start and reset; set it with config(..) or --config if needed";
             case TLS_CLUSTER, TLS_REPLICATION -> "links between nodes follow the client port";
             case ACTIVEDEFRAG,
                     HASH_SEED,

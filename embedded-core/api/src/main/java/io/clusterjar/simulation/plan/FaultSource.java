@@ -17,7 +17,9 @@ public sealed interface FaultSource permits FaultPlan, FaultMix {
      */
     static FaultSource parse(String text) {
         Objects.requireNonNull(text, "text");
-        String mix = text.replaceFirst("^\ufeff", "").replaceAll("(?md)^[ \\t]*#[^\\r\\n]*", "").trim();
+        String mix = text.replaceFirst("^\ufeff", "")
+                .replaceAll("(?md)^[ \\t]*#[^\\r\\n]*", "")
+                .trim();
         return mix.split("\\s", 2)[0].equals(FaultMix.STANDARD) ? FaultMix.parse(mix) : FaultPlan.parse(text);
     }
 

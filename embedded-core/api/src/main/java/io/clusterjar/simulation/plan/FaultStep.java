@@ -48,7 +48,9 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
             boolean old = !(fault instanceof GeneralSpec)
                     && words[1].split("\\s", 2)[0].equalsIgnoreCase(LegacySyntax.verb(FaultValue.of(fault)));
             return new FaultStep(
-                    time("start", words[0].substring(1, plus), old), time("length", words[0].substring(plus + 1), old), fault);
+                    time("start", words[0].substring(1, plus), old),
+                    time("length", words[0].substring(plus + 1), old),
+                    fault);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("step=" + text + ": " + e.getMessage(), e);
         }
@@ -56,7 +58,8 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
 
     private static Duration time(String name, String text, boolean unitIsOptional) {
         if (!unitIsOptional && text.matches("\\+?0*[1-9][0-9]*")) {
-            throw new IllegalArgumentException(name + "=" + text + " needs a unit, such as " + text + "s or " + text + "ms");
+            throw new IllegalArgumentException(
+                    name + "=" + text + " needs a unit, such as " + text + "s or " + text + "ms");
         }
         return Durations.parse(name, LegacySyntax.withUnit(text, "ms"));
     }

@@ -41,7 +41,10 @@ public final class IpLiterals {
         // The gap stands for at least one group of zeros.
         String withoutGap = gap < 0
                 ? text
-                : text.substring(0, gap) + (gap == 0 ? "0" : ":0") + (gap + 2 == text.length() ? "" : ":") + text.substring(gap + 2);
+                : text.substring(0, gap)
+                        + (gap == 0 ? "0" : ":0")
+                        + (gap + 2 == text.length() ? "" : ":")
+                        + text.substring(gap + 2);
         int groups = 0;
         String[] parts = withoutGap.split(":", -1);
         for (int i = 0; i < parts.length; i++) {

@@ -7,7 +7,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class IpLiteralsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"::", "::1", "1::", "1::2", "1:2:3:4:5:6:7:8", "1:2:3:4:5:6:7::", "::ffff:1.2.3.4", "1.2.3.4"})
+    @ValueSource(
+            strings = {"::", "::1", "1::", "1::2", "1:2:3:4:5:6:7:8", "1:2:3:4:5:6:7::", "::ffff:1.2.3.4", "1.2.3.4"})
     void shouldAcceptAnAddressWhenItIsWellFormed(String text) {
         assertThat(IpLiterals.isLiteral(text)).isTrue();
     }

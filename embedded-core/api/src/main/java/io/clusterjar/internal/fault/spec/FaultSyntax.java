@@ -82,7 +82,9 @@ public final class FaultSyntax {
             if (option.isRequired() && !option.isPositional() && !words.options.containsKey(option.name())) {
                 for (String word : words.targets) {
                     if (word.matches("-?[0-9].*")) {
-                        throw new IllegalArgumentException(word + " is not a target; write an option with its name, such as " + option.name() + "=" + word);
+                        throw new IllegalArgumentException(
+                                word + " is not a target; write an option with its name, such as " + option.name() + "="
+                                        + word);
                     }
                 }
             }

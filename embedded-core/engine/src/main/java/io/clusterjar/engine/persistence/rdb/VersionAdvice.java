@@ -69,6 +69,7 @@ public final class VersionAdvice {
 
     /** Returns the instruction to use a profile, for the builder, the system property and the command line. */
     public static String select(ServerProfile profile) {
-        return "select ServerVersion." + profile.name() + ", -Dclusterjar.version=" + profile.id() + " or --server-version " + profile.id();
+        return "select ServerVersion." + profile.name() + ", -Dclusterjar.version=" + profile.id()
+                + " or --server-version " + profile.id();
     }
 }

@@ -155,7 +155,8 @@ class RdbReaderTest {
         assertThat(loader.loaded()).isEqualTo(1);
         assertThatThrownBy(() -> load(HexFormat.of().parseHex(file + "190168")))
                 .isInstanceOf(CorruptRdbException.class)
-                .hasMessageContainingAll("type 25", "select ServerVersion.REDIS_7_4", "--server-version redis-7.4", "at byte 23");
+                .hasMessageContainingAll(
+                        "type 25", "select ServerVersion.REDIS_7_4", "--server-version redis-7.4", "at byte 23");
     }
 
     @Test
