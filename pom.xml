@@ -81,6 +81,7 @@
     <!-- Clients and frameworks that users supply. They are not in dependencyManagement, so that Spring Boot can
          manage its own versions. -->
     <junit4.version>4.13.2</junit4.version>
+    <micrometer.version>1.16.7</micrometer.version>
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <redisson.version>4.7.0</redisson.version>
@@ -164,6 +165,11 @@
       <dependency>
         <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-control</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-edge</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

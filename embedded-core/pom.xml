@@ -22,6 +22,7 @@
     <module>api</module>
     <module>server</module>
     <module>chronicle</module>
+    <module>edge</module>
     <module>control</module>
     <module>cli</module>
     <module>junit4</module>

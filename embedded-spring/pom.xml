@@ -21,8 +21,7 @@
     <junit.version>6.0.3</junit.version>
     <!-- The previous major version. All tests that do not need Spring Boot 4 beans also run with it. -->
     <spring-boot.older.version>3.5.16</spring-boot.older.version>
-    <!-- The versions that the newer Spring Boot manages. -->
-    <micrometer.version>1.16.7</micrometer.version>
+    <!-- The version that the newer Spring Boot manages. -->
     <boot.lettuce.version>7.5.2.RELEASE</boot.lettuce.version>
   </properties>
 
@@ -30,6 +29,11 @@
     <dependency>
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-edge</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

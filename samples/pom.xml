@@ -22,6 +22,10 @@
   <dependencies>
     <dependency>
       <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-edge</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-core</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,10 @@
   <dependencies>
     <dependency>
       <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-edge</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-control</artifactId>
     </dependency>
     <dependency>

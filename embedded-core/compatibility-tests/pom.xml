@@ -34,6 +34,11 @@
     </dependency>
     <dependency>
       <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-edge</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-junit4</artifactId>
       <scope>test</scope>
     </dependency>
