@@ -16,21 +16,34 @@ module io.clusterjar.core {
     exports io.clusterjar.simulation.client;
     exports io.clusterjar.simulation.plan;
     exports io.clusterjar.access to
+            io.clusterjar.edge,
             io.clusterjar.junit5,
             io.clusterjar.spring;
     exports io.clusterjar.internal.deployment to
+            io.clusterjar.edge,
             io.clusterjar.junit5,
             io.clusterjar.spring;
     exports io.clusterjar.internal.timeline to
-            io.clusterjar.control;
+            io.clusterjar.control,
+            io.clusterjar.edge;
     exports io.clusterjar.internal.client to
-            io.clusterjar.control;
+            io.clusterjar.control,
+            io.clusterjar.edge;
     exports io.clusterjar.internal.fault.spec to
             io.clusterjar.cli,
             io.clusterjar.control;
+    exports io.clusterjar.internal.data to
+            io.clusterjar.edge;
+    exports io.clusterjar.internal.launch to
+            io.clusterjar.edge;
+    exports io.clusterjar.internal.reshard to
+            io.clusterjar.edge;
+    exports io.clusterjar.internal.settings to
+            io.clusterjar.edge;
     exports io.clusterjar.internal.report to
             io.clusterjar.junit5;
     exports io.clusterjar.frameworks to
+            io.clusterjar.edge,
             io.clusterjar.junit4,
             io.clusterjar.junit5,
             io.clusterjar.spring;

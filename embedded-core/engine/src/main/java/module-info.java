@@ -29,6 +29,7 @@ module io.clusterjar.engine {
             io.clusterjar.core;
     exports io.clusterjar.engine.config to
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.core to
@@ -40,12 +41,14 @@ module io.clusterjar.engine {
             io.clusterjar.core;
     exports io.clusterjar.engine.node to
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.server;
     exports io.clusterjar.engine.persistence.rdb to
             io.clusterjar.core;
     exports io.clusterjar.engine.port.disk to
             io.clusterjar.chronicle,
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.port.memory to
@@ -53,18 +56,21 @@ module io.clusterjar.engine {
             io.clusterjar.runtime;
     exports io.clusterjar.engine.port.net to
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.port.time to
             io.clusterjar.control,
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.junit5,
             io.clusterjar.runtime;
     exports io.clusterjar.engine.profile to
             io.clusterjar.core,
             io.clusterjar.server;
     exports io.clusterjar.engine.protocol to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
     exports io.clusterjar.engine.proxy.predixy to
             io.clusterjar.core;
     exports io.clusterjar.engine.proxy.twemproxy to
@@ -80,12 +86,14 @@ module io.clusterjar.engine {
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.slot to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
     exports io.clusterjar.engine.store to
             io.clusterjar.core;
     exports io.clusterjar.engine.util to
             io.clusterjar.chronicle,
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.runtime,
             io.clusterjar.server;
 }

@@ -12,17 +12,20 @@ module io.clusterjar.runtime {
 
     exports io.clusterjar.runtime to
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.server;
     exports io.clusterjar.runtime.disk to
             io.clusterjar.core,
             io.clusterjar.server;
     exports io.clusterjar.runtime.os to
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.server;
     exports io.clusterjar.runtime.simthread to
             io.clusterjar.core;
     exports io.clusterjar.runtime.tls to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
     exports io.clusterjar.runtime.virtualnet to
             io.clusterjar.core;
 }

@@ -431,6 +431,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     LaunchSpec launchSpec(int nodes, boolean clusterMode, NodeSettings.Resolved resolved) {
         ServerConfig config = resolved.config();
         config.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
+        resolved.completeForProduction();
         applyPersistenceDefaults(resolved);
         resolved.checkReplication(nodes);
         if (initialData != null) {
@@ -442,11 +443,15 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
                     + Address.BUS_PORT_OFFSET
                     + " above the client port");
         }
-        int[] nodePorts = NodePorts.assign(ports, consecutivePorts, nodes);
+        int[] nodePorts =
+                ports.length == 0 ? resolved.portsFromFiles(nodes) : NodePorts.assign(ports, consecutivePorts, nodes);
         if (clusterMode && config.number(ConfigKey.CLUSTER_PORT) == 0) {
             StartChecks.checkBusPorts(nodePorts);
         }
         List<NodeDefinition> definitions = LaunchSpec.uniformNodes(config, nodePorts);
+        if (settings.isProduction()) {
+            definitions.replaceAll(NodeDefinition::atBindAddress);
+        }
         return new LaunchSpec(
                 name,
                 definitions,
@@ -454,10 +459,11 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
                 seeded ? seed : null,
                 eventLoops,
                 journal,
-                openBus,
+                openBus || (clusterMode && settings.isProduction()),
                 initialData,
                 recordRequests,
-                new ClockSettings(skipIdleTime, keepClockOnReset));
+                new ClockSettings(skipIdleTime, keepClockOnReset),
+                settings.isProduction());
     }
 
     /** Enables persistence by default if the storage is a directory. */

@@ -7,6 +7,7 @@ import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.launch.ConfiguredRoleLayout;
 import io.clusterjar.internal.launch.DeploymentLayout;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.Launcher;
@@ -334,6 +335,12 @@ public final class DeploymentSpec {
     private void prepare(LaunchSpec resolved, NodeRuntime runtime) {
         try {
             resolved.clock().applyTo(runtime.time());
+            if (runtime instanceof RealTimeRuntime realTime) {
+                StartChecks.warnOfDroppedDirectives(resolved);
+                if (resolved.production()) {
+                    realTime.useInProduction();
+                }
+            }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
                 StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
             }
@@ -355,7 +362,10 @@ public final class DeploymentSpec {
         if (sentinels != null) {
             return sentinels.shape();
         }
-        return cluster ? shape : standaloneShape();
+        if (cluster) {
+            return shape;
+        }
+        return launch.production() ? new ConfiguredRoleLayout(standaloneShape()) : standaloneShape();
     }
 
     private StandaloneLayout standaloneShape() {

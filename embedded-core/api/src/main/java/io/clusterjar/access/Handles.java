@@ -1,10 +1,12 @@
 package io.clusterjar.access;
 
+import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.Timeline;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.settings.NodeSettings;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
@@ -16,6 +18,7 @@ public final class Handles {
     private static final VarHandle DEPLOYMENT = field(RedisDeployment.class, "internal", Deployment.class);
     private static final VarHandle SERVER = field(ServerNode.class, "server", Server.class);
     private static final VarHandle TIMELINE = field(Timeline.class, "deployment", Deployment.class);
+    private static final VarHandle SETTINGS = field(DeploymentBuilder.class, "settings", NodeSettings.class);
 
     private Handles() {}
 
@@ -30,6 +33,10 @@ public final class Handles {
 
     public static Server server(ServerNode handle) {
         return (Server) SERVER.get(handle);
+    }
+
+    public static NodeSettings settings(DeploymentBuilder<?> builder) {
+        return (NodeSettings) SETTINGS.get(builder);
     }
 
     private static VarHandle field(Class<?> owner, String name, Class<?> type) {

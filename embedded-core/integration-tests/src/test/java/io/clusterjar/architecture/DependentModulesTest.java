@@ -108,6 +108,7 @@ class DependentModulesTest {
                 "embedded-core/junit4",
                 "embedded-junit5",
                 "embedded-spring",
+                "embedded-core/edge",
                 "embedded-core/control",
                 "embedded-core/cli",
                 "samples"

@@ -46,8 +46,15 @@ final class HeapBudget {
     /** Holds each garbage array briefly, so that the JIT cannot eliminate the allocation. */
     private volatile byte[] filler = EMPTY;
 
+    private volatile boolean callsSystemGc = true;
+
     HeapBudget(Consumer<Runnable> executor) {
         this.executor = executor;
+    }
+
+    /** Leaves the choice of collection to the JVM. {@link System#gc()} stops all threads of the application. */
+    void avoidSystemGc() {
+        callsSystemGc = false;
     }
 
     /** Returns the budget for one node. */
@@ -78,10 +85,12 @@ final class HeapBudget {
         return Math.min(usedBytes(), usedWhenCollected + grantedSince);
     }
 
-    /** Forces a collection. With {@code -XX:+DisableExplicitGC}, allocates garbage until one occurs. */
+    /** Forces a collection. If {@link System#gc()} is avoided or disabled, allocates garbage until one occurs. */
     private void collect() {
         WeakReference<Object> garbage = new WeakReference<>(new Object());
-        System.gc();
+        if (callsSystemGc) {
+            System.gc();
+        }
         try {
             for (long allocated = 0;
                     !garbage.refersTo(null) && allocated < jvm.maxMemory();

@@ -109,6 +109,12 @@ public final class RealTimeRuntime extends NodeRuntime {
         return this;
     }
 
+    /** Lets the nodes notice stalls as a server does, and stops them from calling {@link System#gc()}. */
+    public void useInProduction() {
+        heap.avoidSystemGc();
+        time().exposeStallsAfter(Duration.ZERO);
+    }
+
     /** Returns the total number of iterations that did work. */
     public long iterations() {
         long sum = 0;

@@ -1,15 +1,15 @@
 package io.clusterjar.runtime;
 
 /** Waits without reacting to interrupts, and restores the interrupt flag afterwards. */
-final class Uninterruptibly {
+public final class Uninterruptibly {
     private Uninterruptibly() {}
 
     /** A blocking operation that can be retried. */
-    interface Wait {
+    public interface Wait {
         void run() throws InterruptedException;
     }
 
-    static void await(Wait wait) {
+    public static void await(Wait wait) {
         boolean interrupted = false;
         while (true) {
             try {

@@ -39,7 +39,6 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
     /** Covers the first cron runs and connections, during which most classes are loaded. */
     private static final Duration START_PHASE = Duration.ofMillis(500);
 
-    private static final String LOOPBACK = "127.0.0.1";
     /** Parameters that this launcher implements, although a node ignores them. */
     private static final Set<String> LAUNCHER_PARAMETERS = Set.of(
             "daemonize",
@@ -159,7 +158,7 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
             host = nodeHost;
             NodePorts ports = new NodePorts(
                     nodeHost.clock(), nodeHost.timers(), nodeHost.random(), nodeHost.net(), files, nodeHost.memory());
-            createInstance(nodeHost, ports, new Address(ownAddress(), port));
+            createInstance(nodeHost, ports, new Address(ClientListeners.ownHost(config), port));
             // Peers in other processes keep running while this one stalls, so after the start it reacts as Redis does.
             runtime.time().exposeStallsAfter(START_PHASE);
         });
@@ -173,16 +172,6 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
 
     /** Handles a shutdown signal on the node's thread. Returns false if the server keeps running. */
     abstract boolean onSignal(boolean interrupt);
-
-    /** Returns the first mandatory {@code bind} address, or loopback for a wildcard. */
-    private String ownAddress() {
-        for (String address : config.text(ConfigKey.BIND).split(" ")) {
-            if (!address.isEmpty() && !address.startsWith("-")) {
-                return address.contains("*") || address.equals("0.0.0.0") || address.equals("::") ? LOOPBACK : address;
-            }
-        }
-        return LOOPBACK;
-    }
 
     private void applyLogLevel() {
         log.setMinLevel(config.integer(ConfigKey.LOGLEVEL));

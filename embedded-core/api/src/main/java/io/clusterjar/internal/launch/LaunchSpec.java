@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param initialData the data that the nodes start with, or null
  * @param recordRequests whether to record requests for the findings, or null to let a test framework decide
  * @param clock the options of the cluster clock
+ * @param production true for the nodes of an edge machine, which behave like server processes
  */
 public record LaunchSpec(
         String name,
@@ -31,14 +32,15 @@ public record LaunchSpec(
         boolean openBus,
         DataLoader.@Nullable Source initialData,
         @Nullable Boolean recordRequests,
-        ClockSettings clock) {
+        ClockSettings clock,
+        boolean production) {
     public LaunchSpec {
         definitions = List.copyOf(definitions);
     }
 
     public LaunchSpec(
             String name, List<NodeDefinition> definitions, DiskFactory disks, @Nullable Long seed, int eventLoops) {
-        this(name, definitions, disks, seed, eventLoops, false, false, null, null, ClockSettings.UNSET);
+        this(name, definitions, disks, seed, eventLoops, false, false, null, null, ClockSettings.UNSET, false);
     }
 
     /** Defines one Redis node per port, all with the same configuration. */
@@ -85,6 +87,7 @@ public record LaunchSpec(
     }
 
     private LaunchSpec withDefinitions(List<NodeDefinition> all) {
-        return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, clock);
+        return new LaunchSpec(
+                name, all, disks, seed, eventLoops, journal, openBus, initialData, recordRequests, clock, production);
     }
 }

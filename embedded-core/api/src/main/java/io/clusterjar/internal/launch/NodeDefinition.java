@@ -1,6 +1,7 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.node.NodePorts;
 import io.clusterjar.engine.node.ProcessControl;
 import io.clusterjar.engine.node.RedisNode;
@@ -84,6 +85,12 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
     /** Returns a copy with a different kind, address and factory. */
     public NodeDefinition withKind(Kind other, Address newAddress, InstanceFactory newFactory) {
         return new NodeDefinition(other, name, config, newAddress, newFactory);
+    }
+
+    /** Returns a copy whose own address is the first of {@code bind}, or loopback for a wildcard. */
+    public NodeDefinition atBindAddress() {
+        return new NodeDefinition(
+                kind, name, config, new Address(ClientListeners.ownHost(config), address.port()), factory);
     }
 
     NodeDefinition with(ServerConfig other) {

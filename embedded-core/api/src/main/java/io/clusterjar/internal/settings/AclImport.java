@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Both use the default user if they can. Production files often disable or restrict that user, or contain only
  * password hashes. The user {@value #USER} is then added. Its password is derived from the rules, so that equal files
- * give equal specifications and equal simulations. All strings here are byte strings.
+ * give equal specifications and equal simulations. In production it is random instead, and never leaves the process.
+ * All strings here are byte strings.
  */
 final class AclImport {
     private static final String USER = "clusterjar";
@@ -40,10 +42,17 @@ final class AclImport {
      *
      * @param file null if the users are those of {@code user} directives
      * @param hasExplicitPassword true if the builder sets {@code requirepass}, which then selects the clients' user
+     * @param production true to leave {@code masterauth} alone, because the master is not a node of this deployment
+     * @return the enabled users who need no password
      */
-    static void apply(ServerConfig config, @Nullable UserFile file, boolean hasExplicitPassword, ModuleFilter modules) {
+    static List<String> apply(
+            ServerConfig config,
+            @Nullable UserFile file,
+            boolean hasExplicitPassword,
+            ModuleFilter modules,
+            boolean production) {
         if (file == null && !config.text(ConfigKey.ACLFILE).isEmpty()) {
-            return; // config("aclfile", ..) names a file that each node looks up
+            return List.of(); // config("aclfile", ..) names a file that each node looks up
         }
         String required = config.text(ConfigKey.REQUIREPASS);
         List<String> lines = new ArrayList<>(
@@ -61,7 +70,7 @@ final class AclImport {
         }
         Map<String, UserRules> users = parse(lines, file == null);
         boolean selects = hasExplicitPassword && file != null && !required.isEmpty();
-        Login selected = selects ? loginWith(required, users) : null;
+        Login selected = selects && !production ? loginWith(required, users) : null;
         UserRules defaultUser = users.get(DEFAULT);
         if (defaultUser == null) {
             boolean isOpen = required.isEmpty() || selected != null;
@@ -69,6 +78,11 @@ final class AclImport {
             defaultUser = new UserRules(List.of(rules.split(" ")));
             if (file != null && !isOpen) { // an ACL file would otherwise disable requirepass
                 lines.add("user default " + rules);
+            }
+        } else if (selects && production) {
+            if (!required.equals(defaultUser.password(List.of(required)))) {
+                throw new IllegalArgumentException(
+                        "password would have no effect, because " + file + " defines the default user. Remove one");
             }
         } else if (selects && selected == null) {
             throw new IllegalArgumentException("The password is not that of an enabled user in " + file
@@ -81,11 +95,13 @@ final class AclImport {
         while (users.containsKey(ownName)) {
             ownName += "-test";
         }
-        Login own = new Login(ownName, sha256(String.join("\n", lines)));
+        Login own = new Login(ownName, production ? UUID.randomUUID().toString() : sha256(String.join("\n", lines)));
         Login asDefault = password == null ? own : new Login("", password);
         Login client = selected != null ? selected : defaultUser.hasCommands && defaultUser.hasKeys ? asDefault : own;
         Login replica = null;
-        if (config.text(ConfigKey.MASTERUSER).isEmpty() && (masterAuth.isEmpty() || masterAuth.equals(required))) {
+        if (!production
+                && config.text(ConfigKey.MASTERUSER).isEmpty()
+                && (masterAuth.isEmpty() || masterAuth.equals(required))) {
             replica = defaultUser.hasAllCommands ? asDefault : own;
             config.set(ConfigKey.MASTERUSER, replica.user());
             config.set(ConfigKey.MASTERAUTH, replica.password());
@@ -105,6 +121,18 @@ final class AclImport {
                         file == null ? null : String.join("\n", lines) + "\n",
                         ConfigSource.readable(client.user()),
                         ConfigSource.readable(client.password())));
+        users.putIfAbsent(DEFAULT, defaultUser);
+        return openUsers(users);
+    }
+
+    private static List<String> openUsers(Map<String, UserRules> users) {
+        List<String> open = new ArrayList<>();
+        for (Map.Entry<String, UserRules> user : users.entrySet()) {
+            if (user.getValue().enabled && user.getValue().noPassword) {
+                open.add(ConfigSource.readable(user.getKey()));
+            }
+        }
+        return open;
     }
 
     /** Rejects lines that define no user or a duplicate. The nodes decide whether they accept comments. */

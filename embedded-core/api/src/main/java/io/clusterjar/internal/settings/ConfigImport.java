@@ -47,7 +47,10 @@ final class ConfigImport implements RedisConfParser.Host {
     private final Set<ConfigKey> applied = EnumSet.noneOf(ConfigKey.class);
     private final ModuleFilter modules;
     private final boolean hasExplicitAcl;
+    private final List<String> warnings = new ArrayList<>();
     private @Nullable UserFile aclFile;
+    private boolean production;
+    private List<String> openUsers = List.of();
 
     /** @param aclFile the builder's ACL file, or null */
     ConfigImport(
@@ -111,6 +114,11 @@ final class ConfigImport implements RedisConfParser.Host {
             String reason = key == null ? reason(directive, parser) : reason(key, tls, certificateReason);
             if (reason != null) {
                 overridden.add(directive.overridden(reason));
+                if ((key == ConfigKey.REPLICAOF || key == ConfigKey.BIND) && !draft.sets(key)) {
+                    warnings.add(directive.overridden(reason));
+                }
+            } else if (key == ConfigKey.REPLICAOF) {
+                useMaster(directive);
             } else if (key != null && namesFile(key, directive)) {
                 useFile(key, directive);
             } else {
@@ -128,13 +136,35 @@ final class ConfigImport implements RedisConfParser.Host {
         draft.applyTo(config);
         applyUsers();
         Origins origins = new Origins(Objects.toString(aclFile, ""), userLines, renameLines);
-        config.imported(config.imported().withOverridden(overridden).withOrigins(origins));
+        config.imported(config.imported()
+                .withOverridden(overridden)
+                .withOrigins(origins)
+                .withWarnings(warnings));
         return config;
+    }
+
+    /** Merges like {@link #merge}, but also applies the directives that describe a server's addresses and master. */
+    ServerConfig mergeForProduction() {
+        production = true;
+        return merge();
+    }
+
+    /** Returns the enabled users who need no password. Call after {@link #merge}. */
+    List<String> openUsers() {
+        return openUsers;
+    }
+
+    /** Parses {@code replicaof} separately, because a node's configuration rejects it as a parameter. */
+    private void useMaster(Directive directive) {
+        ServerConfig lenient = new ServerConfig(config.profile());
+        lenient.setLenient(true);
+        new RedisConfParser(lenient, this, false).read(directive.line());
+        config.setReplicaOf(lenient.text(ConfigKey.REPLICAOF));
     }
 
     private void applyUsers() {
         String masterAuth = config.text(ConfigKey.MASTERAUTH);
-        AclImport.apply(config, aclFile, draft.sets(ConfigKey.REQUIREPASS), modules);
+        openUsers = AclImport.apply(config, aclFile, draft.sets(ConfigKey.REQUIREPASS), modules, production);
         if (applied.contains(ConfigKey.MASTERAUTH)
                 && !masterAuth.isEmpty()
                 && !masterAuth.equals(config.text(ConfigKey.MASTERAUTH))) {
@@ -160,6 +190,9 @@ final class ConfigImport implements RedisConfParser.Host {
         }
         if (key == ConfigKey.MASTERUSER && draft.sets(ConfigKey.MASTERAUTH) && draft.sets(ConfigKey.REQUIREPASS)) {
             return "password(..) sets the credentials for replication";
+        }
+        if (production) {
+            return DeploymentDirectives.reasonInProduction(key);
         }
         String deployment = DeploymentDirectives.reason(key);
         if (deployment != null || !key.configName().startsWith("tls-")) {
@@ -236,7 +269,9 @@ final class ConfigImport implements RedisConfParser.Host {
                             + directive.file() + ", or "
                             + (key == ConfigKey.ACLFILE
                                     ? "set it with aclFile(..) or --acl-file"
-                                    : "use tls() or --tls for generated certificates"));
+                                    : production
+                                            ? "correct the path"
+                                            : "use tls() or --tls for generated certificates"));
         }
         if (key == ConfigKey.ACLFILE) {
             aclFile = file;

@@ -7,6 +7,30 @@ import org.jspecify.annotations.Nullable;
 final class DeploymentDirectives {
     private DeploymentDirectives() {}
 
+    /** Returns the reason why an edge machine does not apply a file's value of this parameter, or null. */
+    static @Nullable String reasonInProduction(ConfigKey key) {
+        return switch (key) {
+            case PORT,
+                    TLS_PORT,
+                    BIND,
+                    REPLICAOF,
+                    TLS_REPLICATION,
+                    TLS_CLUSTER,
+                    CLUSTER_PREFERRED_ENDPOINT_TYPE,
+                    REPL_DISKLESS_SYNC_DELAY -> null;
+            case BIND_SOURCE_ADDR,
+                    SOCKET_MARK_ID,
+                    UNIXSOCKET,
+                    UNIXSOCKETPERM,
+                    UNIXSOCKETGROUP,
+                    RDMA_BIND,
+                    RDMA_PORT,
+                    MPTCP,
+                    REPL_MPTCP -> "not implemented by embedded nodes";
+            default -> key.configName().contains("-announce-") ? null : reason(key);
+        };
+    }
+
     /** Returns the reason why a file's value of this parameter is never applied, or null if it is applied. */
     static @Nullable String reason(ConfigKey key) {
         if (key.configName().contains("-announce-")) {

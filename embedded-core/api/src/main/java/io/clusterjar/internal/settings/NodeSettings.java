@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,22 @@ public final class NodeSettings {
     private boolean tls;
     /** The value of {@code tls-cert-file} from {@code tls(certificate, key, ca)}, or null. */
     private @Nullable String tlsCertificate;
+
+    private @Nullable Consumer<Resolved> production;
+
+    /**
+     * Configures the nodes as servers of an edge machine. The files then determine the addresses and the master, and no
+     * credentials are derived from them.
+     *
+     * @param completion applies the machine's defaults and checks to the merged settings
+     */
+    public void useInProduction(Consumer<Resolved> completion) {
+        production = completion;
+    }
+
+    public boolean isProduction() {
+        return production != null;
+    }
 
     public ConfigDraft parameters() {
         return parameters;
@@ -61,8 +78,8 @@ public final class NodeSettings {
      * @throws IllegalArgumentException if a file or parameter is invalid
      */
     public Resolved resolve(ServerProfile profile, boolean hasSentinels, Optional<Path> directory) {
-        if (configFiles.isEmpty() && aclFile == null) {
-            return new Resolved(parameters.resolve(profile), tls, Set.of(), List.of());
+        if (configFiles.isEmpty() && aclFile == null && !isProduction()) {
+            return new Resolved(parameters.resolve(profile), tls, Set.of(), List.of(), List.of());
         }
         if (aclFile != null && parameters.sets(ConfigKey.ACLFILE)) {
             throw new IllegalArgumentException(
@@ -83,9 +100,9 @@ public final class NodeSettings {
             }
             ConfigImport merger = new ConfigImport(
                     nodeFiles, aclFile, parameters, profile, tls ? TlsMode.REQUESTED : TlsMode.AS_IN_FILES);
-            ServerConfig config = merger.merge();
+            ServerConfig config = isProduction() ? merger.mergeForProduction() : merger.merge();
             requireOutsideNodeDirectories(merger.aclFile(), directory);
-            return new Resolved(config, merger.usesTls(), merger.applied(), sentinelFiles);
+            return new Resolved(config, merger.usesTls(), merger.applied(), sentinelFiles, merger.openUsers());
         } catch (FatalConfigException e) {
             throw new IllegalArgumentException(e.summary(), e);
         }
@@ -105,9 +122,18 @@ public final class NodeSettings {
         private final boolean usesTls;
         private final Set<ConfigKey> fromFiles;
         private final List<ConfigFile> sentinelFiles;
+        private final List<String> openUsers;
+        /** The value of {@code port} before TLS replaces it with 0. */
+        private final int plainPort;
 
         private Resolved(
-                ServerConfig config, boolean usesTls, Set<ConfigKey> fromFiles, List<ConfigFile> sentinelFiles) {
+                ServerConfig config,
+                boolean usesTls,
+                Set<ConfigKey> fromFiles,
+                List<ConfigFile> sentinelFiles,
+                List<String> openUsers) {
+            this.openUsers = openUsers;
+            plainPort = config.integer(ConfigKey.PORT);
             this.config = config;
             this.usesTls = usesTls;
             this.fromFiles = fromFiles;
@@ -132,10 +158,31 @@ public final class NodeSettings {
             return parameters.sets(key) || fromFiles.contains(key);
         }
 
+        /** Returns the enabled users who need no password. It is known only in production. */
+        public List<String> openUsers() {
+            return openUsers;
+        }
+
+        /** Applies the completion of {@link #useInProduction}, if there is one. */
+        public void completeForProduction() {
+            if (production != null) {
+                production.accept(this);
+            }
+        }
+
+        /** Returns consecutive ports from the one in the files, which applies only in production, or else zeros. */
+        public int[] portsFromFiles(int nodes) {
+            ConfigKey key = usesTls && config.number(ConfigKey.TLS_PORT) != 0 ? ConfigKey.TLS_PORT : ConfigKey.PORT;
+            int port = key == ConfigKey.PORT ? plainPort : config.integer(key);
+            return fromFiles.contains(key) && port != 0
+                    ? NodePorts.assign(new int[] {port}, true, nodes)
+                    : new int[nodes];
+        }
+
         /** Rejects a configuration with which the nodes could not connect or authenticate to each other. */
         public void checkReplication(int nodes) {
             TlsParameters.checkLinks(config, usesTls, nodes > 1);
-            if (!config.text(ConfigKey.MASTERAUTH).isEmpty()) {
+            if (!config.text(ConfigKey.MASTERAUTH).isEmpty() || isProduction()) {
                 return;
             }
             if (!config.text(ConfigKey.REQUIREPASS).isEmpty()

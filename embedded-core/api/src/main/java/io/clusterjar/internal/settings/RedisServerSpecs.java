@@ -92,7 +92,8 @@ public final class RedisServerSpecs {
                 true,
                 planned.initialData(),
                 null,
-                planned.clock());
+                planned.clock(),
+                false);
     }
 
     /** Returns a specification for the external servers, in the same order as embedded nodes. */

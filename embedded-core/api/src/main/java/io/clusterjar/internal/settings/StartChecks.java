@@ -34,6 +34,17 @@ public final class StartChecks {
 
     private StartChecks() {}
 
+    /** Warns if a file's {@code replicaof} or {@code bind} is not applied, which is a mistake outside a test. */
+    public static void warnOfDroppedDirectives(LaunchSpec launch) {
+        for (String directive : launch.definitions().get(0).config().imported().warnings()) {
+            LazyLogger.of(StartChecks.class)
+                    .log(
+                            Level.WARNING,
+                            launch.name() + ": not applied: " + directive
+                                    + ". To run with replicaof and bind, use the artifact clusterjar-edge");
+        }
+    }
+
     /** Logs a warning for each missing or misplaced file, and rejects an ACL file that locks out the replicas. */
     public static void checkFiles(LaunchSpec launch, boolean hasReplicas) {
         HostFiles files = new HostFiles(launch.disks());

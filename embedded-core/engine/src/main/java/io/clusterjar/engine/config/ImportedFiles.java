@@ -1,5 +1,6 @@
 package io.clusterjar.engine.config;
 
+import io.clusterjar.engine.port.net.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param overridden a description of each directive that was not applied
  * @param origins the locations for error messages
  * @param hasCertificate true if a configuration file or {@code tls(certificate, key, ca)} names the server certificate
+ * @param warnings the entries of {@code overridden} that change the role or the address of a server
+ * @param masterTls the certificates for the link to the master, or null for those of the {@code tls-*} parameters
  */
 public record ImportedFiles(
         @Nullable String acl,
@@ -21,7 +24,9 @@ public record ImportedFiles(
         @Nullable String password,
         List<String> overridden,
         Origins origins,
-        boolean hasCertificate) {
+        boolean hasCertificate,
+        List<String> warnings,
+        TlsSettings.@Nullable Outgoing masterTls) {
     static final ImportedFiles NONE = new ImportedFiles(null, "", null, List.of());
 
     /**
@@ -41,36 +46,47 @@ public record ImportedFiles(
 
     public ImportedFiles {
         overridden = List.copyOf(overridden);
+        warnings = List.copyOf(warnings);
     }
 
     /** Creates an instance without locations and without a certificate. */
     public ImportedFiles(@Nullable String acl, String username, @Nullable String password, List<String> overridden) {
-        this(acl, username, password, overridden, new Origins("", List.of(), List.of()), false);
+        this(acl, username, password, overridden, new Origins("", List.of(), List.of()), false, List.of(), null);
     }
 
     /** Returns a copy that lists further overridden directives. */
     public ImportedFiles withOverridden(List<String> more) {
         List<String> all = new ArrayList<>(overridden);
         all.addAll(more);
-        return new ImportedFiles(acl, username, password, all, origins, hasCertificate);
+        return new ImportedFiles(acl, username, password, all, origins, hasCertificate, warnings, masterTls);
     }
 
     /** Returns a copy with another ACL file and other credentials. */
     public ImportedFiles withUsers(@Nullable String newAcl, String newUsername, @Nullable String newPassword) {
-        return new ImportedFiles(newAcl, newUsername, newPassword, overridden, origins, hasCertificate);
+        return new ImportedFiles(
+                newAcl, newUsername, newPassword, overridden, origins, hasCertificate, warnings, masterTls);
     }
 
     public ImportedFiles withOrigins(Origins newOrigins) {
-        return new ImportedFiles(acl, username, password, overridden, newOrigins, hasCertificate);
+        return new ImportedFiles(acl, username, password, overridden, newOrigins, hasCertificate, warnings, masterTls);
     }
 
     public ImportedFiles withCertificate() {
-        return new ImportedFiles(acl, username, password, overridden, origins, true);
+        return new ImportedFiles(acl, username, password, overridden, origins, true, warnings, masterTls);
+    }
+
+    public ImportedFiles withWarnings(List<String> all) {
+        return new ImportedFiles(acl, username, password, overridden, origins, hasCertificate, all, masterTls);
+    }
+
+    public ImportedFiles withMasterTls(TlsSettings.Outgoing files) {
+        return new ImportedFiles(acl, username, password, overridden, origins, hasCertificate, warnings, files);
     }
 
     boolean hasSameEffect(ImportedFiles other) {
         return Objects.equals(acl, other.acl)
                 && hasCertificate == other.hasCertificate
+                && Objects.equals(masterTls, other.masterTls)
                 && username.equals(other.username)
                 && Objects.equals(password, other.password);
     }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class ClientListeners implements ConfigListener {
+    private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL_IPV4 = "0.0.0.0";
     private static final String ALL_IPV6 = "::";
 
@@ -123,6 +124,16 @@ public final class ClientListeners implements ConfigListener {
     public static boolean listensOnTcp(ServerConfig config) {
         return (config.integer(ConfigKey.PORT) != 0 || config.integer(ConfigKey.TLS_PORT) != 0)
                 && !config.text(ConfigKey.BIND).isEmpty();
+    }
+
+    /** Returns the first mandatory {@code bind} address, or loopback for a wildcard. */
+    public static String ownHost(ServerConfig config) {
+        for (String address : config.text(ConfigKey.BIND).split(" ")) {
+            if (!address.isEmpty() && !address.startsWith("-")) {
+                return address.contains("*") || address.equals("0.0.0.0") || address.equals("::") ? LOOPBACK : address;
+            }
+        }
+        return LOOPBACK;
     }
 
     /**

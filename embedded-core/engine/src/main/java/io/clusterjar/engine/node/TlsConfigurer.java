@@ -109,7 +109,8 @@ public final class TlsConfigurer implements ConfigListener {
                 config.text(ConfigKey.TLS_CIPHERS),
                 config.text(ConfigKey.TLS_CIPHERSUITES),
                 config.flag(ConfigKey.TLS_PREFER_SERVER_CIPHERS),
-                new TlsSettings.SessionCache(sessions, config.integer(ConfigKey.TLS_SESSION_CACHE_TIMEOUT)));
+                new TlsSettings.SessionCache(sessions, config.integer(ConfigKey.TLS_SESSION_CACHE_TIMEOUT)),
+                config.imported().masterTls());
     }
 
     private KeyFiles keyFiles(ConfigKey certificate, ConfigKey key, ConfigKey password) {

@@ -38,15 +38,26 @@ public final class TlsContexts {
      */
     public TlsContexts(TlsSettings settings) {
         this.settings = settings;
-        check(settings);
+        TlsSettings.Outgoing separate = settings.separateOutgoing();
         try {
-            List<X509Certificate> trusted = trusted(settings.caFile(), settings.caDirectory());
-            serverContext =
-                    Credentials.read(settings.server()).withIssuers(trusted).context(trusted);
-            KeyFiles client = settings.client();
-            clientContext = client.certificate().isEmpty() || client.key().isEmpty()
-                    ? serverContext
-                    : Credentials.read(client).withIssuers(trusted).context(trusted);
+            if (separate != null && settings.server().certificate().isEmpty()) {
+                clientContext = forClient(separate);
+                serverContext = Credentials.anonymousContext(List.of()); // fails every handshake
+            } else {
+                check(settings);
+                List<X509Certificate> trusted = trusted(settings.caFile(), settings.caDirectory());
+                serverContext =
+                        Credentials.read(settings.server()).withIssuers(trusted).context(trusted);
+                KeyFiles client = settings.client();
+                if (separate != null) {
+                    clientContext = forClient(separate);
+                } else if (client.certificate().isEmpty() || client.key().isEmpty()) {
+                    clientContext = serverContext;
+                } else {
+                    clientContext =
+                            Credentials.read(client).withIssuers(trusted).context(trusted);
+                }
+            }
             modificationTimes = modificationTimes(settings);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -56,6 +67,22 @@ public final class TlsContexts {
         sessions.setSessionTimeout(settings.sessions().timeoutS());
         parameters = parameters(
                 settings, serverContext.getSupportedSSLParameters(), serverContext.getDefaultSSLParameters());
+    }
+
+    /**
+     * Returns a context for outgoing connections. It presents a certificate if it has one.
+     *
+     * @throws IllegalArgumentException if a file is missing or invalid
+     */
+    public static SSLContext forClient(TlsSettings.Outgoing files) {
+        try {
+            List<X509Certificate> trusted = trusted(files.caFile(), files.caDirectory());
+            return files.client().certificate().isEmpty()
+                    ? Credentials.anonymousContext(trusted)
+                    : Credentials.read(files.client()).withIssuers(trusted).context(trusted);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     /** Returns true if the settings are equal and their files have not been modified since loading. */

@@ -65,7 +65,8 @@ class TlsStreamTest {
                 "",
                 "",
                 false,
-                new TlsSettings.SessionCache(0, 300));
+                new TlsSettings.SessionCache(0, 300),
+                null);
         return new TlsLayer(new TlsContexts(settings), this::runInBackground);
     }
 

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.port.net;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A node's {@code tls-*} parameters. Paths refer to the real file system, and an empty string means unset.
  *
@@ -14,6 +16,7 @@ package io.clusterjar.engine.port.net;
  * @param cipherSuites cipher suites for TLS 1.3
  * @param preferServerCiphers {@code tls-prefer-server-ciphers}
  * @param sessions the session cache settings
+ * @param separateOutgoing replaces {@code client} and the CAs for outgoing connections, or null
  */
 public record TlsSettings(
         KeyFiles server,
@@ -26,7 +29,8 @@ public record TlsSettings(
         String ciphers,
         String cipherSuites,
         boolean preferServerCiphers,
-        SessionCache sessions) {
+        SessionCache sessions,
+        @Nullable Outgoing separateOutgoing) {
     /** The values of {@code tls-auth-clients}. The ordinals match the configuration values. */
     public enum ClientAuth {
         /** No client certificate is requested. */
@@ -51,6 +55,14 @@ public record TlsSettings(
             return certificate + " with " + key;
         }
     }
+
+    /**
+     * The certificates of outgoing connections, where they differ from those of accepted ones. Redis has no such
+     * setting: it trusts the same CAs in both directions, and always needs a server certificate.
+     *
+     * @param client the certificate to present; its paths are empty for none
+     */
+    public record Outgoing(KeyFiles client, String caFile, String caDirectory) {}
 
     /**
      * The TLS session cache settings.

@@ -1,0 +1,175 @@
+package io.clusterjar.edge;
+
+import io.clusterjar.ChronicleStorage;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.Storage;
+import io.clusterjar.edge.internal.machine.MachineLauncher;
+import io.clusterjar.edge.internal.machine.MachineSettings;
+import io.clusterjar.edge.internal.machine.TlsFiles;
+import io.clusterjar.edge.internal.machine.UpstreamSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of an {@link EdgeRedis}. An option overrides the same directive in a configuration file. System
+ * properties and environment variables have no effect. Not thread-safe.
+ *
+ * @since 0.2.0
+ */
+public final class EdgeRedisBuilder {
+    private static final int MAX_PORT = 65535;
+
+    private final Path directory;
+    private final List<Map.Entry<String, String>> parameters = new ArrayList<>();
+    private final List<Path> configFiles = new ArrayList<>();
+    private String name = "edge";
+    private Storage storage;
+    private @Nullable String bind;
+    private int port;
+    private @Nullable String password;
+    private @Nullable TlsFiles tls;
+    private ServerVersion version = ServerVersion.REDIS_7_2;
+    private @Nullable Path aclFile;
+    private @Nullable UpstreamSettings upstream;
+
+    EdgeRedisBuilder(Path directory) {
+        this.directory = directory;
+        storage = Storage.directory(directory);
+    }
+
+    /** Sets the name in logs, meters and thread names. The default is {@code edge}. */
+    public EdgeRedisBuilder name(String name) {
+        if (Objects.requireNonNull(name, "name").isBlank() || name.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("name must be one line of text and not empty");
+        }
+        this.name = name;
+        return this;
+    }
+
+    /**
+     * Sets the addresses to listen on, as Redis' {@code bind} does. The default is {@code 127.0.0.1}. For an address
+     * beyond loopback, {@link #start()} requires a password for every enabled user, or client
+     * certificates ({@code tls-auth-clients yes}).
+     */
+    public EdgeRedisBuilder bind(String... addresses) {
+        String joined = String.join(" ", List.of(Objects.requireNonNull(addresses, "addresses")));
+        if (joined.isBlank()) {
+            throw new IllegalArgumentException("bind needs at least one address");
+        }
+        bind = joined.strip();
+        return this;
+    }
+
+    /** Sets the port for clients. By default a free port is chosen, which {@link EdgeRedis#port()} returns. */
+    public EdgeRedisBuilder port(int port) {
+        if (port < 1 || port > MAX_PORT) {
+            throw new IllegalArgumentException("port=" + port + " is not within 1 to " + MAX_PORT);
+        }
+        this.port = port;
+        return this;
+    }
+
+    /** Sets the password of the default user. The in-process client needs none. */
+    public EdgeRedisBuilder password(String password) {
+        if (Objects.requireNonNull(password, "password").isEmpty()) {
+            throw new IllegalArgumentException("password is empty. Leave it out to run without one");
+        }
+        this.password = password;
+        return this;
+    }
+
+    /**
+     * Accepts only TLS connections. All files are PEM files. Client certificates are optional, unless {@code
+     * config("tls-auth-clients", "yes")} requires them.
+     */
+    public EdgeRedisBuilder tls(Path certificate, Path key, Path caCertificate) {
+        tls = new TlsFiles(
+                Objects.requireNonNull(certificate, "certificate"),
+                Objects.requireNonNull(key, "key"),
+                Objects.requireNonNull(caCertificate, "caCertificate"));
+        return this;
+    }
+
+    /** Sets the server version to emulate. The default is Redis 7.2. A replica needs its master's or a later one. */
+    public EdgeRedisBuilder version(ServerVersion version) {
+        this.version = Objects.requireNonNull(version, "version");
+        return this;
+    }
+
+    /** Sets a {@code redis.conf} parameter. {@link #start()} rejects an invalid one, and {@code appendonly no}. */
+    public EdgeRedisBuilder config(String name, String value) {
+        parameters.add(Map.entry(Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, "value")));
+        return this;
+    }
+
+    /**
+     * Reads a {@code redis.conf}, including its {@code bind}, {@code port}, {@code replicaof} and {@code tls-*}
+     * directives. Later files override earlier ones. {@link #start()} logs a warning that lists each directive without
+     * effect, such as {@code dir} or {@code daemonize}.
+     */
+    public EdgeRedisBuilder configFile(Path file) {
+        configFiles.add(Objects.requireNonNull(file, "file"));
+        return this;
+    }
+
+    /**
+     * Reads the users from an ACL file at every start. {@code ACL SAVE} writes a copy into the data directory, which
+     * the next start sets aside with a warning. If the default user cannot serve the in-process client, a user {@code
+     * clusterjar} with a random password is added for it.
+     */
+    public EdgeRedisBuilder aclFile(Path file) {
+        aclFile = Objects.requireNonNull(file, "file");
+        return this;
+    }
+
+    /**
+     * Keeps the values in memory-mapped files, so that the data can be larger than the heap. It needs the artifact
+     * {@code clusterjar-chronicle} and its JVM flags. The estimates size the files.
+     *
+     * @see ChronicleStorage#expecting(long, int)
+     */
+    public EdgeRedisBuilder chronicle(long entries, int averageBytes) {
+        storage = ChronicleStorage.at(directory).expecting(entries, averageBytes);
+        return this;
+    }
+
+    /**
+     * Makes the node a read-only replica of a central server. It serves its last data while the link is down, also
+     * after a restart, and reconnects by itself. The first synchronisation replaces any data in the directory. Without
+     * this option or {@code replicaof} in a file, the node starts as a master, whatever its last role.
+     */
+    public EdgeRedisBuilder replicaOf(Upstream upstream) {
+        this.upstream = Objects.requireNonNull(upstream, "upstream").settings();
+        return this;
+    }
+
+    MachineSettings settings() {
+        return new MachineSettings(
+                name,
+                directory,
+                storage,
+                bind,
+                port,
+                password,
+                tls,
+                version,
+                parameters,
+                configFiles,
+                aclFile,
+                upstream);
+    }
+
+    /**
+     * Starts the node, and returns once it has loaded its data.
+     *
+     * @throws IllegalArgumentException if the options are invalid or unsafe
+     * @throws io.clusterjar.StartFailedException if the directory or the port is in use, or the data cannot be loaded
+     */
+    public EdgeRedis start() {
+        return new EdgeRedis(MachineLauncher.start(settings()));
+    }
+}

@@ -1,0 +1,104 @@
+package io.clusterjar.edge;
+
+import io.clusterjar.edge.internal.machine.TlsFiles;
+import io.clusterjar.edge.internal.machine.UpstreamSettings;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The address and credentials of a central Redis or Valkey server. Immutable: each option returns a copy.
+ *
+ * <pre>{@code
+ * Upstream central = Upstream.at("central.example.com", 6379).password(password).tls(Path.of("ca.crt"));
+ * }</pre>
+ *
+ * @since 0.2.0
+ */
+public final class Upstream {
+    private static final int MAX_PORT = 65535;
+
+    private final UpstreamSettings settings;
+
+    private Upstream(UpstreamSettings settings) {
+        this.settings = settings;
+    }
+
+    /** Returns the server at a host name or IP address. The name is resolved for each connection. */
+    public static Upstream at(String host, int port) {
+        Objects.requireNonNull(host, "host");
+        boolean isBracketed = host.startsWith("[") && host.endsWith("]");
+        String name = isBracketed ? host.substring(1, host.length() - 1) : host;
+        boolean hasPort = name.indexOf(':') >= 0 && name.indexOf(':') == name.lastIndexOf(':');
+        if (hasPort || !name.matches("[\\w.:%-]+")) {
+            throw new IllegalArgumentException(
+                    "host=" + host + " is not a host name or an IP address. Leave out the scheme and the port");
+        }
+        if (port < 1 || port > MAX_PORT) {
+            throw new IllegalArgumentException("port=" + port + " is not within 1 to " + MAX_PORT);
+        }
+        return new Upstream(new UpstreamSettings(name, port, null, null, null));
+    }
+
+    /** Authenticates as the default user. */
+    public Upstream password(String password) {
+        return withLogin(null, password);
+    }
+
+    /** Authenticates as an ACL user. */
+    public Upstream user(String name, String password) {
+        if (Objects.requireNonNull(name, "name").isEmpty()) {
+            throw new IllegalArgumentException("user is empty. Use password(..) for the default user");
+        }
+        return withLogin(name, password);
+    }
+
+    private Upstream withLogin(@Nullable String user, String password) {
+        if (Objects.requireNonNull(password, "password").isEmpty()) {
+            throw new IllegalArgumentException("password is empty. Leave it out if the upstream server has none");
+        }
+        return new Upstream(new UpstreamSettings(host(), port(), user, password, settings.tls()));
+    }
+
+    /**
+     * Connects with TLS, without a client certificate. As in Redis, the server's certificate must be signed by the CA,
+     * and its host name is not checked, so use a CA of your own.
+     *
+     * @param caCertificate a PEM file
+     */
+    public Upstream tls(Path caCertificate) {
+        return withTls(new TlsFiles(null, null, Objects.requireNonNull(caCertificate, "caCertificate")));
+    }
+
+    /** Connects with TLS like {@link #tls(Path)}, and presents a client certificate. All files are PEM files. */
+    public Upstream tls(Path certificate, Path key, Path caCertificate) {
+        return withTls(new TlsFiles(
+                Objects.requireNonNull(certificate, "certificate"),
+                Objects.requireNonNull(key, "key"),
+                Objects.requireNonNull(caCertificate, "caCertificate")));
+    }
+
+    private Upstream withTls(TlsFiles files) {
+        return new Upstream(new UpstreamSettings(host(), port(), settings.user(), settings.password(), files));
+    }
+
+    /** Returns the host name or IP address. */
+    public String host() {
+        return settings.host();
+    }
+
+    /** Returns the port. */
+    public int port() {
+        return settings.port();
+    }
+
+    UpstreamSettings settings() {
+        return settings;
+    }
+
+    /** Returns {@code host:port}, without the credentials. */
+    @Override
+    public String toString() {
+        return settings.toString();
+    }
+}

@@ -1,0 +1,72 @@
+package io.clusterjar.edge.internal.machine;
+
+import io.clusterjar.StartFailedException;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.runtime.os.FileDisk;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Prepares the directory of a standalone node, which may have been written with other options. */
+final class DataDirectory {
+    private static final String NODE = "node-1";
+    /** The file from which Chronicle storage starts, with or without an AOF. */
+    private static final String CHECKPOINT = "checkpoint";
+
+    private static final String COPY = "rdb-to-aof.tmp";
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private DataDirectory() {}
+
+    static void prepare(MachineSettings settings, ServerConfig config) {
+        Path directory = settings.directory().resolve(NODE);
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (Disk disk = new FileDisk(directory)) {
+            List<String> files = disk.list();
+            if (hasOnlyRdb(files, config)) {
+                copy(disk, config.text(ConfigKey.DBFILENAME), config.text(ConfigKey.APPENDFILENAME));
+            }
+            String acl = config.text(ConfigKey.ACLFILE);
+            if (files.contains(acl)) { // the node would prefer this copy to the user's file
+                disk.rename(acl, acl + ".saved");
+                System.getLogger("io.clusterjar.edge")
+                        .log(
+                                Level.WARNING,
+                                settings.name() + ": the users that ACL SAVE wrote are not loaded. To keep them, copy"
+                                        + " them from " + directory.resolve(acl + ".saved") + " to the ACL file");
+            }
+        } catch (UncheckedIOException e) {
+            throw new StartFailedException(settings.name() + " cannot start: " + e.getMessage(), e);
+        }
+    }
+
+    /** With the AOF on, a node ignores the RDB file and would start empty. */
+    private static boolean hasOnlyRdb(List<String> files, ServerConfig config) {
+        for (String file : files) {
+            if (file.contains(config.text(ConfigKey.APPENDFILENAME)) || file.endsWith(CHECKPOINT)) {
+                return false;
+            }
+        }
+        return files.contains(config.text(ConfigKey.DBFILENAME));
+    }
+
+    /** Copies a file atomically. An RDB file is a valid AOF, which the node moves into its AOF directory. */
+    private static void copy(Disk disk, String from, String to) {
+        try (ByteSource source = disk.open(from);
+                Disk.Appender target = disk.create(COPY)) {
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int count; source != null && (count = source.read(buffer, 0, buffer.length)) > 0; ) {
+                target.write(buffer, 0, count);
+            }
+            target.sync();
+        }
+        disk.rename(COPY, to);
+    }
+}

@@ -1,0 +1,163 @@
+package io.clusterjar.edge.internal.machine;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.DeploymentClosedException;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes of one machine and the subsystems that work on them. In production a machine owns its deployment. In a
+ * test, several machines share one, so subsystems must use {@link #nodes()} and never all nodes of the deployment.
+ * Thread-safe.
+ */
+public final class Machine implements AutoCloseable {
+    private final MachineSettings settings;
+    private final RedisDeployment handle;
+    private final List<ClusterNode> nodeHandles;
+    private final List<Server> nodes;
+    private final Deque<AutoCloseable> subsystems = new ConcurrentLinkedDeque<>();
+    private final Object closeLock = new Object();
+    private volatile boolean closed;
+    private volatile @Nullable NodeSupervisor supervisor;
+    private volatile @Nullable Thread shutdownHook;
+
+    /** Creates a machine from running nodes of a shared deployment. {@link #close()} leaves the nodes running. */
+    public Machine(MachineSettings settings, RedisDeployment handle, List<ClusterNode> nodeHandles) {
+        this.settings = settings;
+        this.handle = handle;
+        this.nodeHandles = List.copyOf(nodeHandles);
+        List<Server> servers = new ArrayList<>();
+        for (ClusterNode node : nodeHandles) {
+            servers.add(Handles.server(node));
+        }
+        nodes = List.copyOf(servers);
+    }
+
+    /**
+     * Creates a machine from all nodes of a deployment that runs in real time. It restarts nodes that stop. {@link
+     * #close()} closes the deployment last, and also runs when the JVM exits.
+     */
+    public static Machine owning(MachineSettings settings, RedisDeployment handle) {
+        Machine machine = new Machine(settings, handle, handle.nodes());
+        machine.closeLater(handle);
+        try {
+            machine.supervisor = machine.closeLater(NodeSupervisor.start(machine));
+            Thread hook = new Thread(machine::close, "clusterjar-" + settings.name() + "-shutdown");
+            Runtime.getRuntime().addShutdownHook(hook);
+            machine.shutdownHook = hook;
+        } catch (RuntimeException | Error e) {
+            machine.closeAfter(e);
+            throw e;
+        }
+        return machine;
+    }
+
+    /**
+     * Removes the shutdown hook, for an owner that closes the machine in a hook of its own.
+     *
+     * @return false if there is none, or if the JVM is already exiting
+     */
+    public boolean removeShutdownHook() {
+        Thread hook = shutdownHook;
+        shutdownHook = null;
+        try {
+            return hook != null && Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException exiting) {
+            return false;
+        }
+    }
+
+    /** Returns the reason why a node is down and has not been restarted yet. Empty in a shared deployment. */
+    public Optional<String> stopCause(Server node) {
+        NodeSupervisor current = supervisor;
+        return current == null ? Optional.empty() : current.stopCause(node);
+    }
+
+    public String name() {
+        return settings.name();
+    }
+
+    public MachineSettings settings() {
+        return settings;
+    }
+
+    public Deployment deployment() {
+        return Handles.deployment(handle);
+    }
+
+    /** Returns the public handle of {@link #deployment()}. */
+    public RedisDeployment handle() {
+        return handle;
+    }
+
+    /** Returns this machine's nodes, including those that are down. */
+    public List<Server> nodes() {
+        return nodes;
+    }
+
+    /** Returns the public handles of {@link #nodes()}, in the same order. */
+    public List<ClusterNode> nodeHandles() {
+        return nodeHandles;
+    }
+
+    /** Registers a subsystem. {@link #close()} closes the subsystems in reverse order, while the nodes still run. */
+    public <T extends AutoCloseable> T closeLater(T subsystem) {
+        subsystems.push(subsystem);
+        if (closed) { // the JVM began to exit during the start; the caller's closeAfter(..) closes the subsystem
+            throw new DeploymentClosedException(name() + " is closed");
+        }
+        return subsystem;
+    }
+
+    /** Returns true once {@link #close()} has begun. */
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Closes every subsystem, even if one fails. A concurrent call waits for the first. */
+    @Override
+    public void close() {
+        synchronized (closeLock) {
+            closed = true;
+            ClusterjarException failure = null;
+            for (AutoCloseable subsystem = subsystems.poll(); subsystem != null; subsystem = subsystems.poll()) {
+                try {
+                    subsystem.close();
+                } catch (Exception | Error e) { // the nodes close last, and must flush in any case
+                    if (failure == null) {
+                        failure = new ClusterjarException(name() + " did not close cleanly: " + e.getMessage(), e);
+                    } else {
+                        failure.addSuppressed(e);
+                    }
+                }
+            }
+            removeShutdownHook(); // only now, so that a JVM that exits meanwhile waits for the flush
+            if (failure != null) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Closes the machine after a failed start, and adds any further failure to the first. */
+    public void closeAfter(Throwable failure) {
+        try {
+            close();
+        } catch (ClusterjarException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return settings.toString();
+    }
+}

@@ -1,0 +1,100 @@
+package io.clusterjar.edge.internal.machine;
+
+import io.clusterjar.DeploymentBuilder;
+import io.clusterjar.DeploymentSpec;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.NodeEngine;
+import io.clusterjar.access.Handles;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.internal.settings.NodeSettings;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Starts the nodes of a machine with production defaults. */
+public final class MachineLauncher {
+    private MachineLauncher() {}
+
+    /** Starts one standalone node. */
+    public static Machine start(MachineSettings settings) {
+        return start(settings, config -> {});
+    }
+
+    /**
+     * Starts one standalone node.
+     *
+     * @param beforeStart receives the node's checked configuration, before the directory is locked or changed
+     */
+    public static Machine start(MachineSettings settings, Consumer<ServerConfig> beforeStart) {
+        ProductionConfig production = new ProductionConfig(settings);
+        DeploymentSpec spec =
+                configure(EmbeddedRedis.builder(), settings, production).spec();
+        beforeStart.accept(production.config());
+        DataDirectory.prepare(settings, production.config());
+        return Machine.owning(settings, spec.start());
+    }
+
+    /** Applies the settings and the production defaults. No system property affects the result. */
+    public static <B extends DeploymentBuilder<B>> B configure(B builder, MachineSettings settings) {
+        return configure(builder, settings, new ProductionConfig(settings));
+    }
+
+    private static <B extends DeploymentBuilder<B>> B configure(
+            B builder, MachineSettings settings, ProductionConfig production) {
+        builder.name(settings.name())
+                .storage(settings.storage())
+                .version(settings.version())
+                .engine(NodeEngine.EMBEDDED)
+                .recordRequests(false)
+                .skipIdleTime(false)
+                .keepClockOnReset(false)
+                .config("appendonly", "yes");
+        NodeSettings nodeSettings = Handles.settings(builder);
+        nodeSettings.useInProduction(production);
+        for (Map.Entry<String, String> parameter : settings.parameters()) {
+            applyParameter(builder, parameter.getKey(), parameter.getValue());
+        }
+        if (settings.bind() != null) {
+            builder.config("bind", settings.bind());
+        }
+        if (settings.port() != 0) {
+            builder.port(settings.port());
+            nodeSettings.parameters().addLiteral("port", Integer.toString(settings.port())); // overrides the files
+        }
+        if (settings.password() != null) { // password(..) would also send it to the upstream server
+            nodeSettings.parameters().addLiteral("requirepass", settings.password());
+        }
+        TlsFiles tls = settings.tls();
+        if (tls != null) {
+            builder.tls(
+                    String.valueOf(tls.certificate()),
+                    String.valueOf(tls.key()),
+                    tls.ca().toString());
+        }
+        for (Path file : settings.configFiles()) {
+            builder.configFile(file);
+        }
+        if (settings.aclFile() != null) {
+            builder.aclFile(settings.aclFile());
+        }
+        return builder;
+    }
+
+    private static void applyParameter(DeploymentBuilder<?> builder, String name, String value) {
+        String advice =
+                switch (name.toLowerCase(Locale.ROOT)) {
+                    case "appendonly" -> value.equalsIgnoreCase("yes") ? null : "the AOF is always on. Remove it";
+                    case "aclfile" -> "use aclFile(..)";
+                    case "port", "tls-port" -> "use port(..), and tls(..) for TLS";
+                    case "replicaof", "slaveof" -> "use replicaOf(..)";
+                    case "dir" -> "pass the directory to EdgeRedis.builder(..)";
+                    case "cluster-enabled" -> "the options of the builder determine the topology. Remove it";
+                    default -> null;
+                };
+        if (advice != null) {
+            throw new IllegalArgumentException(name + "=" + value + ": " + advice);
+        }
+        builder.config(name, value);
+    }
+}

@@ -1,0 +1,43 @@
+package io.clusterjar.edge.internal.machine;
+
+import io.clusterjar.ServerVersion;
+import io.clusterjar.Storage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of one machine, as given to the builder. Immutable.
+ *
+ * @param storage plain files or Chronicle storage in {@code directory}
+ * @param bind the addresses to listen on, separated by spaces; null for the configuration file's, or else loopback
+ * @param port the first client port; 0 for the configuration file's, or else a free one
+ * @param parameters Redis parameters in the order of the calls
+ * @param upstream the master of this machine's node, or null
+ */
+public record MachineSettings(
+        String name,
+        Path directory,
+        Storage storage,
+        @Nullable String bind,
+        int port,
+        @Nullable String password,
+        @Nullable TlsFiles tls,
+        ServerVersion version,
+        List<Map.Entry<String, String>> parameters,
+        List<Path> configFiles,
+        @Nullable Path aclFile,
+        @Nullable UpstreamSettings upstream) {
+
+    public MachineSettings {
+        parameters = List.copyOf(parameters);
+        configFiles = List.copyOf(configFiles);
+    }
+
+    /** Returns the name and the directory, without the credentials. */
+    @Override
+    public String toString() {
+        return name + " in " + directory;
+    }
+}

@@ -1,0 +1,173 @@
+package io.clusterjar.edge.internal.machine;
+
+import io.clusterjar.NodeState;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.launch.DeploymentListener;
+import io.clusterjar.runtime.Uninterruptibly;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restarts the nodes of a machine that have stopped, as a service manager restarts a server. A node restarts only once
+ * its disk accepts writes, and loads its AOF. The supervisor's thread sleeps while all nodes run.
+ */
+final class NodeSupervisor implements DeploymentListener, AutoCloseable {
+    private static final String PROBE_FILE = "disk-probe.tmp";
+    private static final int PROBE_BYTES = 256 * 1024;
+
+    private final Machine machine;
+    private final List<Supervised> nodes = new ArrayList<>();
+    private final Thread thread;
+    private volatile boolean closed;
+
+    /** One node. Only the supervisor's thread uses the fields, except for the cause. */
+    private static final class Supervised {
+        final Server node;
+        final Backoff backoff = new Backoff();
+        volatile @Nullable String cause;
+        long startedNs = System.nanoTime();
+        boolean waiting;
+        long dueNs;
+
+        Supervised(Server node) {
+            this.node = node;
+        }
+    }
+
+    private NodeSupervisor(Machine machine) {
+        this.machine = machine;
+        for (Server node : machine.nodes()) {
+            nodes.add(new Supervised(node));
+        }
+        thread = new Thread(this::run, "clusterjar-" + machine.name() + "-supervisor");
+        thread.setDaemon(true);
+    }
+
+    static NodeSupervisor start(Machine machine) {
+        NodeSupervisor supervisor = new NodeSupervisor(machine);
+        machine.deployment().launcher().lifecycle().addListener(supervisor);
+        supervisor.thread.start();
+        return supervisor;
+    }
+
+    Optional<String> stopCause(Server node) {
+        for (Supervised each : nodes) {
+            if (each.node == node && node.state() == NodeState.DOWN) {
+                return Optional.ofNullable(each.cause);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void onChange(String name) {
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i).node.state() == NodeState.DOWN) {
+                LockSupport.unpark(thread);
+            }
+        }
+    }
+
+    @Override
+    public void onFailure(String name, Throwable failure) {
+        for (Supervised each : nodes) {
+            if (each.node.name().equals(name)) {
+                each.cause = describe(failure);
+            }
+        }
+    }
+
+    private static String describe(Throwable failure) {
+        return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    }
+
+    private void run() {
+        while (!closed) {
+            long sleepNs = Long.MAX_VALUE;
+            for (int i = 0; i < nodes.size(); i++) {
+                try {
+                    sleepNs = Math.min(sleepNs, supervise(nodes.get(i)));
+                } catch (OutOfMemoryError e) { // the thread must outlive a full heap
+                    sleepNs = Math.min(sleepNs, Backoff.MAX_DELAY_NS);
+                }
+            }
+            if (!closed) { // a restart may have consumed the wake-up of close()
+                LockSupport.parkNanos(sleepNs);
+            }
+        }
+    }
+
+    /** Restarts a node if that is due, and returns the time until it needs attention again. */
+    private long supervise(Supervised each) {
+        if (each.node.state() != NodeState.DOWN) {
+            each.waiting = false;
+            return Long.MAX_VALUE;
+        }
+        long nowNs = System.nanoTime();
+        if (!each.waiting) {
+            each.waiting = true;
+            each.dueNs = nowNs + each.backoff.nextDelayNs(nowNs - each.startedNs);
+        }
+        if (each.dueNs - nowNs > 0) {
+            return each.dueNs - nowNs;
+        }
+        each.waiting = false;
+        restart(each);
+        each.startedNs = System.nanoTime();
+        return 0; // another node may have stopped meanwhile
+    }
+
+    private void restart(Supervised each) {
+        String previous = each.cause;
+        try {
+            probeDisk(machine.settings().directory().resolve(each.node.name()));
+            each.cause = null;
+            each.node.restart();
+        } catch (IOException | RuntimeException | Error e) {
+            String cause = describe(e);
+            each.cause = cause;
+            if (!closed && !cause.equals(previous)) {
+                System.getLogger("io.clusterjar.edge")
+                        .log(Level.WARNING, machine.name() + ": " + each.node.name() + " cannot restart yet: " + cause);
+            }
+        }
+    }
+
+    /** Writes a file, because a node would start on a full disk and stop again at the first write. */
+    private static void probeDisk(Path directory) throws IOException {
+        byte[] bytes = new byte[PROBE_BYTES];
+        ThreadLocalRandom.current().nextBytes(bytes); // a file system may compress zeros
+        Path probe = directory.resolve(PROBE_FILE);
+        try (FileChannel file = FileChannel.open(probe, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
+                file.write(rest);
+            }
+            file.force(false);
+        } catch (IOException e) {
+            throw new IOException("cannot write to " + directory + ": " + e, e);
+        } finally {
+            if (Files.isRegularFile(probe)) {
+                Files.delete(probe);
+            }
+        }
+    }
+
+    /** Stops the thread. It waits for a restart that is in progress. */
+    @Override
+    public void close() {
+        closed = true;
+        LockSupport.unpark(thread);
+        Uninterruptibly.await(thread::join);
+    }
+}

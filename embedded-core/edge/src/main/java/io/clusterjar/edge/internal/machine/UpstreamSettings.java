@@ -1,0 +1,35 @@
+package io.clusterjar.edge.internal.machine;
+
+import io.clusterjar.internal.client.SocketConnection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The address and credentials of a server outside the site. Immutable. */
+public record UpstreamSettings(
+        String host,
+        int port,
+        @Nullable String user,
+        @Nullable String password,
+        @Nullable TlsFiles tls) {
+
+    /**
+     * Returns the options of a connection. Each call reads the TLS files, so it sees renewed certificates.
+     *
+     * @throws IllegalArgumentException if a TLS file is missing or invalid
+     */
+    public SocketConnection.Options options(int timeoutMs, int maxReplyBytes) {
+        List<String> credentials =
+                password == null ? List.of() : user == null ? List.of(password) : List.of(user, password);
+        return new SocketConnection.Options(
+                timeoutMs,
+                maxReplyBytes,
+                new SocketConnection.Login(credentials, true),
+                tls == null ? null : tls.forClient());
+    }
+
+    /** Returns {@code host:port}, without the credentials. */
+    @Override
+    public String toString() {
+        return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+    }
+}
