@@ -1,0 +1,32 @@
+package io.clusterjar.edge;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The health of a machine at one moment. Immutable. Applications do not implement this interface.
+ *
+ * @since 0.2.0
+ */
+public interface EdgeHealth {
+    /** Returns false if the machine does not recover by itself, so that the process should be restarted. */
+    boolean isLive();
+
+    /** Returns true if the machine is live and can serve requests: reads on a replica, and writes too on a master. */
+    boolean isReady();
+
+    /**
+     * Returns a description of each current problem, the most severe first. A ready machine can have problems too, such
+     * as a replica that serves old data.
+     */
+    List<String> reasons();
+
+    /**
+     * Returns the time since a replica last received data or a ping from its master. With several replicas on this
+     * machine, it is the longest such time. An idle master sends a ping every 10 seconds by default.
+     *
+     * @return empty if the machine has no replica that has synchronized
+     */
+    Optional<Duration> replicatedDataAge();
+}
