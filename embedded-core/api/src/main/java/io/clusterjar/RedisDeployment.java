@@ -534,8 +534,11 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * Writes the keys and functions of all masters as one RDB file, which a server of the same version loads. All nodes
      * are suspended meanwhile, so each key occurs once even during a slot migration. The file is replaced atomically.
      *
-     * @throws ClusterjarException if a part of the data has no available master or one outside this deployment, or if
-     *     independent masters have different values for a key
+     * <p>If all nodes are standalone replicas of one master outside this deployment, the file has the data of the most
+     * advanced replica, even while its link is down.
+     *
+     * @throws ClusterjarException if a part of the data has no available master or is held only outside this
+     *     deployment, or if independent masters have different values for a key
      * @throws UncheckedIOException if the file cannot be written
      * @since 0.1.0
      */

@@ -68,6 +68,46 @@ class OutsideNodesTest {
     }
 
     @Test
+    void shouldExportAReplicaOfAnOutsideMasterWhetherItsLinkIsUpOrDown() {
+        Path file = directory.resolve("dump.rdb");
+        try (EmbeddedRedis local = EmbeddedRedis.builder().start()) {
+            ClusterNode replica = local.initialMaster();
+            try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
+                central.initialMaster().execute("SET", "price", "7");
+                replica.execute("REPLICAOF", "127.0.0.1", "" + central.port());
+                local.await().untilAsserted(() -> assertThat(replica.execute("GET", "price"))
+                        .isEqualTo("7"));
+                local.exportData(file);
+                assertPriceIn(file);
+            }
+            local.await().untilAsserted(() -> assertThat((String) replica.execute("INFO", "replication"))
+                    .contains("master_link_status:down"));
+            local.exportData(file);
+            assertPriceIn(file);
+        }
+    }
+
+    private static void assertPriceIn(Path file) {
+        try (EmbeddedRedis copy = EmbeddedRedis.builder().initialData(file).start()) {
+            assertThat(copy.initialMaster().execute("GET", "price")).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void shouldRefuseTheExportOfAReplicaThatHasNeverSynchronised() {
+        try (EmbeddedRedis local = EmbeddedRedis.builder().start();
+                EmbeddedRedis central = EmbeddedRedis.builder().start()) {
+            central.initialMaster().pause();
+            local.initialMaster().execute("REPLICAOF", "127.0.0.1", "" + central.port());
+
+            assertThatThrownBy(() -> local.exportData(directory.resolve("dump.rdb")))
+                    .isInstanceOf(ClusterjarException.class)
+                    .hasMessageContaining("node-1 has no keys and is not in sync with its master");
+            assertThat(directory).isEmptyDirectory();
+        }
+    }
+
+    @Test
     void shouldWaitForAnOutsideReplicaAndNotListItsWritesAsLost() {
         try (EmbeddedCluster local = member();
                 EmbeddedCluster remote = member()) {

@@ -6,6 +6,7 @@ import io.clusterjar.engine.fixture.FixtureException;
 import io.clusterjar.engine.fixture.KeyDistributor;
 import io.clusterjar.engine.fixture.MergedRdb;
 import io.clusterjar.engine.node.NodeData;
+import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.Slots;
@@ -16,19 +17,14 @@ import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.OutsideNodes;
 import io.clusterjar.internal.process.ProcessExport;
 import io.clusterjar.runtime.os.ConfigFiles;
-import io.clusterjar.runtime.os.FileUnlinker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 
 /** Writes the data of a deployment to one RDB file, which it replaces atomically. */
 public final class DataExport {
@@ -41,10 +37,8 @@ public final class DataExport {
         deployment.requireManaged("exportData(..)");
         Path target = file.toAbsolutePath();
         try {
-            if (Files.exists(target) && !Files.isRegularFile(target)) {
-                throw new IOException(Files.isDirectory(target) ? "Is a directory" : "Not a regular file");
-            }
-            replace(Files.exists(target) ? target.toRealPath() : target, deployment);
+            RdbFiles.replace(
+                    target, (out, temporary) -> deployment.atSafepoint(() -> write(deployment, RdbFiles.sinkOf(out))));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot export the data to " + target + ": " + ConfigFiles.reason(e), e);
         } catch (UncheckedIOException e) {
@@ -52,37 +46,6 @@ public final class DataExport {
         } catch (FixtureException e) {
             throw new ClusterjarException("Cannot export the data: " + e.getMessage(), e);
         }
-    }
-
-    private static void replace(Path target, Deployment deployment) throws IOException {
-        Path directory = Objects.requireNonNull(target.getParent());
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
-        Path temporary = directory.resolve("temp-" + UUID.randomUUID() + ".rdb");
-        try {
-            try (FileChannel out =
-                    FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                deployment.atSafepoint(() -> write(deployment, sinkOf(out)));
-                out.force(false);
-            }
-            FileUnlinker.SYSTEM.rename(temporary, target);
-        } finally {
-            FileUnlinker.SYSTEM.delete(temporary);
-        }
-    }
-
-    private static RdbSink sinkOf(FileChannel out) {
-        return (bytes, offset, length) -> {
-            ByteBuffer buffer = ByteBuffer.wrap(bytes, offset, length);
-            try {
-                while (buffer.hasRemaining()) {
-                    out.write(buffer);
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(ConfigFiles.reason(e), e);
-            }
-        };
     }
 
     private static void write(Deployment deployment, RdbSink sink) {
@@ -94,9 +57,9 @@ public final class DataExport {
         List<NodeData> masters = new ArrayList<>();
         for (ManagedNode master : shards.masters()) {
             NodeData data = master.redisNode().data();
-            if (master.isLoading() || !data.finishScript()) {
-                throw new FixtureException(
-                        master.name() + (master.isLoading() ? " is loading" : " is running a script"));
+            boolean loading = master.isLoading() || data.isLoading();
+            if (loading || !data.finishScript()) {
+                throw new FixtureException(master.name() + (loading ? " is loading" : " is running a script"));
             }
             masters.add(data);
         }
@@ -116,6 +79,11 @@ public final class DataExport {
                             .toList(),
                     false);
         }
+        Optional<ManagedNode> replica =
+                deployment.topology().isCluster() ? Optional.empty() : findReplicaOfOutsideMaster(launcher.nodes());
+        if (replica.isPresent()) {
+            return new Shards(List.of(replica.get()), false);
+        }
         Optional<Address> outside = OutsideNodes.findMaster(launcher);
         if (outside.isPresent()) {
             throw new FixtureException("the master at " + outside.get() + " is outside this deployment, so its keys"
@@ -130,6 +98,32 @@ public final class DataExport {
             requireGroupsUp(deployment, launcher);
         }
         return shards;
+    }
+
+    /** Returns the most advanced replica if no node is a master, and all the data comes from one outside master. */
+    private static Optional<ManagedNode> findReplicaOfOutsideMaster(List<ManagedNode> nodes) {
+        long outsideMasters = nodes.stream()
+                .flatMap(node -> node.status().masterAddress().stream())
+                .filter(master -> nodes.stream().noneMatch(node -> node.isAt(master)))
+                .distinct()
+                .count();
+        if (outsideMasters != 1 || nodes.stream().anyMatch(node -> node.status().master())) {
+            return Optional.empty();
+        }
+        List<ManagedNode> running = Shards.dataNodes(nodes);
+        Optional<ManagedNode> best = running.stream()
+                .filter(node -> !isEmptyAndUnlinked(node.status()))
+                .max(Comparator.comparing((ManagedNode node) -> node.status().linkUp())
+                        .thenComparingLong(node -> node.status().offset()));
+        if (best.isEmpty() && !running.isEmpty()) {
+            throw new FixtureException(running.get(0).name() + " has no keys and is not in sync with its master");
+        }
+        return best;
+    }
+
+    /** Returns true for a replica that may never have received its master's data. */
+    static boolean isEmptyAndUnlinked(NodeStatus status) {
+        return !status.master() && !status.linkUp() && status.keys() == 0;
     }
 
     private static void requireAssignedSlotsUp(Shards shards, List<ManagedNode> nodes) {

@@ -7,6 +7,9 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisErrorException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,6 +19,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Checks the log output of embedded nodes under the JVM's default logging configuration. */
@@ -70,6 +74,52 @@ class NodeWarningsTest {
             cluster.clock().advance(Duration.ofMinutes(1));
             cluster.reset();
         }
+
+        assertThat(lines).isEmpty();
+    }
+
+    private static EmbeddedRedis startWithAof(Path directory) {
+        return EmbeddedRedis.builder()
+                .directory(directory)
+                .config("appendonly", "yes")
+                .start();
+    }
+
+    @Test
+    void shouldExplainHowToRestoreWhenTheAofHidesACopiedRdbFile(@TempDir Path directory) throws IOException {
+        Path copied = directory.resolve("node-1").resolve("dump.rdb");
+        try (EmbeddedRedis source = EmbeddedRedis.builder().start()) {
+            source.initialMaster().execute("SET", "k", "v");
+            source.exportData(copied);
+        }
+
+        try (EmbeddedRedis redis = startWithAof(directory)) {
+            assertThat(redis.initialMaster().keyCount()).isZero();
+        }
+        assertThat(lines)
+                .singleElement()
+                .asString()
+                .startsWith("node-1: Starting without keys")
+                .contains("dump.rdb is not loaded, because the append only file", "rename it to appendonly.aof");
+
+        Files.move(copied.resolveSibling("appendonlydir"), directory.resolve("old"));
+        Files.move(copied, copied.resolveSibling("appendonly.aof"));
+        try (EmbeddedRedis redis = startWithAof(directory)) {
+            assertThat(redis.initialMaster().execute("GET", "k")).isEqualTo("v");
+        }
+        assertThat(lines).hasSize(1);
+    }
+
+    @Test
+    void shouldPrintNothingWhenANodeWithAnAofRestartsBesideItsOwnRdbFile(@TempDir Path directory) {
+        try (EmbeddedRedis redis = startWithAof(directory)) {
+            redis.initialMaster().execute("SAVE");
+        }
+        try (EmbeddedRedis redis = startWithAof(directory)) {
+            redis.initialMaster().execute("SET", "k", "v");
+            redis.initialMaster().execute("SAVE");
+        }
+        startWithAof(directory).close();
 
         assertThat(lines).isEmpty();
     }

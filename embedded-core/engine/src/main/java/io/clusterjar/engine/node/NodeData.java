@@ -4,18 +4,24 @@ import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.persistence.rdb.RdbSink;
+import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.scripting.ScriptingService;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Direct access to the data of a node, to load and export it. Used at a safepoint. */
 public final class NodeData {
     private final Engine engine;
+    private final SnapshotWriter snapshotWriter;
     private final ScriptingService scripts;
     private final @Nullable ClusterAgent cluster;
 
-    NodeData(Engine engine, ScriptingService scripts, @Nullable ClusterAgent cluster) {
+    NodeData(Engine engine, SnapshotWriter snapshotWriter, ScriptingService scripts, @Nullable ClusterAgent cluster) {
         this.engine = engine;
+        this.snapshotWriter = snapshotWriter;
         this.scripts = scripts;
         this.cluster = cluster;
     }
@@ -31,6 +37,16 @@ public final class NodeData {
     /** Returns true if the node has neither keys nor functions. */
     public boolean isEmpty() {
         return dataset().databases().size() == 0 && dataset().libraries().count() == 0;
+    }
+
+    /** Returns true if the data is incomplete, at start-up or during a full resynchronisation. */
+    public boolean isLoading() {
+        return engine.role().isLoading();
+    }
+
+    /** Creates a snapshot that has not started. {@code onWritten} receives null or the failure of the sink. */
+    public NodeSnapshot newSnapshot(RdbSink sink, Consumer<@Nullable UncheckedIOException> onWritten) {
+        return new NodeSnapshot(engine, snapshotWriter, sink, onWritten::accept);
     }
 
     /** Lets a paused script run for a while. Returns false if it is still running, so that its writes are partial. */

@@ -365,7 +365,7 @@ public final class RedisNode implements RedisInstance {
     }
 
     public NodeData data() {
-        return new NodeData(parts.engine, parts.scripts, parts.cluster);
+        return new NodeData(parts.engine, parts.snapshotWriter, parts.scripts, parts.cluster);
     }
 
     /** Begins to replace the data. Call this before {@link #start()}. */

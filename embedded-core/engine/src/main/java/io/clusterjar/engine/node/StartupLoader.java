@@ -1,5 +1,6 @@
 package io.clusterjar.engine.node;
 
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.DatasetLoader;
 import io.clusterjar.engine.core.LoadDelay;
 import io.clusterjar.engine.core.NodeEnvironment;
@@ -104,11 +105,17 @@ final class StartupLoader {
         load(Long.MAX_VALUE / 2);
     }
 
-    /** Leaves the loading state, and starts a new AOF if the restored checkpoint has no AOF tail. */
+    /**
+     * Leaves the loading state, starts a new AOF if the restored checkpoint has no AOF tail, and reports an RDB file
+     * that was passed over.
+     */
     void complete() {
         loading.setStartupLoad(null);
         if (restored != null && restored.tail() == null) {
             aof.startFromMemory();
+        }
+        if (restored != null || env.config().flag(ConfigKey.APPENDONLY)) {
+            saving.warnIfIgnored();
         }
     }
 

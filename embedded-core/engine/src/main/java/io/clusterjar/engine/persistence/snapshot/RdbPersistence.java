@@ -147,6 +147,13 @@ public final class RdbPersistence implements Persistence, ConfigListener, Snapsh
                         new LoadingLog(lines, env.clock()));
     }
 
+    /** Logs a warning if the node has started without keys from another source, although the RDB file has some. */
+    public void warnIfIgnored() {
+        if (dataset.databases().size() == 0) {
+            IgnoredRdb.warn(env, disk);
+        }
+    }
+
     private void recordLoad(RdbLoader loader) {
         lastLoaded = loader.loaded();
         lastExpired = loader.expired().size();

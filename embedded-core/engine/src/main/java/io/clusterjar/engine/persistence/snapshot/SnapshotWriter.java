@@ -34,7 +34,9 @@ public final class SnapshotWriter {
         /** A full resynchronisation of replicas. */
         FULL_SYNC,
         /** The base file of an AOF rewrite. */
-        AOF_REWRITE
+        AOF_REWRITE,
+        /** A file that the embedding application has requested. */
+        BACKUP
     }
 
     /** Receives the outcome of a snapshot. */
@@ -81,6 +83,11 @@ public final class SnapshotWriter {
     /** Returns the current task, or null if the writer is idle. */
     public @Nullable Task task() {
         return task;
+    }
+
+    /** Returns true if the snapshot that was started with this callback is in progress. */
+    public boolean isWritingFor(Callback onWritten) {
+        return onWritten.equals(callback);
     }
 
     /** Registers a callback that runs from a timer whenever the writer becomes idle. */

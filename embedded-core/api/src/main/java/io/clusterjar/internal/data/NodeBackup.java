@@ -1,0 +1,155 @@
+package io.clusterjar.internal.data;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.NodeSnapshot;
+import io.clusterjar.engine.node.NodeStatus;
+import io.clusterjar.engine.node.RedisNode;
+import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.runtime.os.ConfigFiles;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the data of one running node to an RDB file. The node writes a snapshot between its requests, as for {@code
+ * BGSAVE}. The calling thread syncs, verifies and renames the file.
+ */
+public final class NodeBackup {
+    /** The interval at which the calling thread checks the node and syncs the part written so far. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    /** The longest time in which the node writes no key, for this snapshot or for one that precedes it. */
+    private static final Duration MAX_STALL = Duration.ofSeconds(60);
+
+    private final Deployment deployment;
+    private final ManagedNode node;
+    private final Path file;
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile @Nullable UncheckedIOException failure;
+    private boolean started;
+    private long keys;
+
+    private NodeBackup(Server server, Path file) {
+        this.deployment = server.deployment();
+        this.node = server.managedNode();
+        this.file = file;
+    }
+
+    /**
+     * Replaces {@code file} atomically, and returns the number of keys.
+     *
+     * @throws ClusterjarException if the node has no complete data, stops or stalls
+     * @throws UncheckedIOException if the file cannot be written, or the thread is interrupted
+     */
+    public static long write(Server server, Path file) {
+        NodeBackup backup = new NodeBackup(server, file.toAbsolutePath());
+        try {
+            RdbFiles.replace(backup.file, backup::writeAndVerify);
+            return backup.keys;
+        } catch (IOException e) {
+            throw new UncheckedIOException(backup.message(ConfigFiles.reason(e)), e);
+        } catch (UncheckedIOException e) {
+            throw new UncheckedIOException(backup.message(String.valueOf(e.getMessage())), e.getCause());
+        } catch (CorruptRdbException e) {
+            throw new ClusterjarException(backup.message("the file failed verification: " + e.getMessage()), e);
+        }
+    }
+
+    private String message(String reason) {
+        return "Cannot back up " + node.name() + " to " + file + ": " + reason;
+    }
+
+    private void writeAndVerify(FileOutputStream out, Path temporary) throws IOException {
+        RedisNode source = deployment.query(() -> {
+            requireData();
+            return node.redisNode();
+        });
+        NodeSnapshot snapshot = source.data().newSnapshot(RdbFiles.sinkOf(out), thrown -> {
+            failure = thrown;
+            ended.countDown();
+        });
+        ServerConfig config =
+                deployment.query(() -> source.data().env().config().copy());
+        try {
+            run(source, snapshot, out);
+        } finally {
+            if (!hasEnded()) {
+                deployment.launcher().ifOpen(snapshot::cancel);
+            }
+        }
+        UncheckedIOException thrown = failure;
+        if (thrown != null) {
+            throw thrown;
+        }
+        out.getFD().sync();
+        keys = RdbFiles.verify(temporary, config);
+    }
+
+    private void run(RedisNode source, NodeSnapshot snapshot, FileOutputStream out) throws IOException {
+        long lastKeys = -1;
+        Duration stalled = Duration.ZERO;
+        while (!hasEnded()) {
+            long written = deployment.callAtSafepoint(() -> startOrCheck(source, snapshot));
+            stalled = written == lastKeys ? stalled.plus(POLL_INTERVAL) : Duration.ZERO;
+            lastKeys = written;
+            if (stalled.compareTo(MAX_STALL) >= 0) {
+                throw new ClusterjarException(message(
+                        "the node made no progress for " + MAX_STALL.toSeconds() + "s; it may be running a script"));
+            }
+            awaitEnd();
+            out.getFD().sync(); // a backlog of dirty pages would delay the fsync of the AOF
+        }
+    }
+
+    /** Returns the number of keys written so far. Runs at a safepoint. */
+    private long startOrCheck(RedisNode source, NodeSnapshot snapshot) {
+        if (!hasEnded() && !snapshot.isRunning()) {
+            if (started
+                    || node.state() == ManagedNode.State.DOWN
+                    || !node.redisNode().equals(source)) {
+                throw new ClusterjarException(message("the node stopped during the backup"));
+            }
+            requireData();
+            started = snapshot.tryStart();
+        }
+        return snapshot.keysWritten();
+    }
+
+    private void requireData() {
+        if (node.state() == ManagedNode.State.DOWN) {
+            throw new ClusterjarException(message("the node is down"));
+        }
+        NodeStatus status = node.status();
+        if (node.isLoading() || node.redisNode().data().isLoading()) {
+            throw new ClusterjarException(message("the node is loading its data. Retry when it has finished"));
+        } else if (DataExport.isEmptyAndUnlinked(status)) {
+            throw new ClusterjarException(message("the replica has no keys and is not in sync with its master"));
+        }
+    }
+
+    private boolean hasEnded() {
+        return ended.getCount() == 0;
+    }
+
+    private void awaitEnd() throws InterruptedIOException {
+        if (!deployment.launcher().runtime().followsRealTime()) {
+            deployment.await().atMost(POLL_INTERVAL).tryUntil(this::hasEnded);
+            return;
+        }
+        try {
+            ended.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("Interrupted");
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.clusterjar.internal.data;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
+import io.clusterjar.engine.persistence.rdb.RdbReader;
+import io.clusterjar.engine.persistence.rdb.RdbRejectedException;
+import io.clusterjar.engine.persistence.rdb.RdbSink;
+import io.clusterjar.engine.persistence.rdb.RdbVisitor;
+import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.store.Value;
+import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileDisk;
+import io.clusterjar.runtime.os.FileUnlinker;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Replaces and verifies RDB files that belong to the user, and not to a node. */
+public final class RdbFiles {
+    private RdbFiles() {}
+
+    /** Writes the content of a temporary file. */
+    interface Content {
+        void writeTo(FileOutputStream out, Path temporary) throws IOException;
+    }
+
+    /** Writes and syncs a temporary file, and renames it to {@code file}. After a failure that file is unchanged. */
+    static void replace(Path file, Content content) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException(Files.isDirectory(file) ? "Is a directory" : "Not a regular file");
+        }
+        Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
+        Path directory = Objects.requireNonNull(target.getParent());
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+        }
+        Path temporary = Files.createFile(directory.resolve("temp-" + UUID.randomUUID() + ".rdb"));
+        try {
+            // Not a FileChannel, which would close if the thread that runs the node were interrupted.
+            try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
+                content.writeTo(out, temporary);
+                out.getFD().sync();
+            }
+            FileUnlinker.SYSTEM.rename(temporary, target);
+            FileDisk.syncDirectory(directory);
+        } finally {
+            FileUnlinker.SYSTEM.delete(temporary);
+        }
+    }
+
+    static RdbSink sinkOf(FileOutputStream out) {
+        return (bytes, offset, length) -> {
+            try {
+                out.write(bytes, offset, length);
+            } catch (IOException e) {
+                throw new UncheckedIOException(ConfigFiles.reason(e), e);
+            }
+        };
+    }
+
+    /**
+     * Decodes a whole file, one value at a time, and checks its version, its database numbers and its checksum.
+     *
+     * @param config the configuration of the node that must be able to load the file
+     * @return the number of keys
+     * @throws CorruptRdbException if that node cannot load the file, or if other data follows the RDB
+     */
+    public static long verify(Path file, ServerConfig config) throws IOException {
+        KeyCounter counter = new KeyCounter(config);
+        try (ByteSource source = FileDisk.openSource(file)) {
+            long lengthBytes = new RdbReader(source, counter, EncodingLimits.of(config)).read();
+            if (lengthBytes < source.lengthBytes()) {
+                throw new CorruptRdbException("unexpected data after the end of the RDB", lengthBytes);
+            }
+        }
+        return counter.keys;
+    }
+
+    private static final class KeyCounter implements RdbVisitor {
+        private final RdbCompatibility compatibility;
+        private final int databases;
+        private long keys;
+
+        KeyCounter(ServerConfig config) {
+            compatibility = RdbCompatibility.of(config);
+            databases = config.integer(ConfigKey.DATABASES);
+        }
+
+        @Override
+        public RdbCompatibility compatibility() {
+            return compatibility;
+        }
+
+        @Override
+        public void entry(int database, byte[] key, Value value, long expireAtMs, int idleSeconds, int frequency) {
+            if (database >= databases) {
+                throw new RdbRejectedException("database " + database + " is out of range for databases=" + databases);
+            }
+            keys++;
+        }
+    }
+}
