@@ -84,6 +84,34 @@ public final class InProcessConnections implements AutoCloseable {
     }
 
     /**
+     * Sends two requests in one iteration of the node, and returns the first reply. Unless that is an error, which closes
+     * the connection, the caller must collect the second with {@link #receive}. Not supported with a {@link Login}.
+     *
+     * @throws IllegalStateException as {@link #call} does
+     */
+    public RespValue callAndSend(ManagedNode node, Duration timeout, byte[][] first, byte[][] second) {
+        RespValue immediate = launcher.lifecycle().callOnNode(node, () -> {
+            RespValue reply = sendNow(node, first);
+            InProcessStream link = Objects.requireNonNull(links.get(node));
+            if (link.isOpen() && !(reply instanceof RespValue.ErrorReply)) {
+                link.send(second);
+                node.running().endIteration();
+            }
+            return reply;
+        });
+        RespValue reply = immediate != null ? immediate : waitForReply(node, timeout);
+        if (reply instanceof RespValue.ErrorReply) {
+            disconnect(node);
+        }
+        return reply;
+    }
+
+    /** Returns the reply to the second request of {@link #callAndSend}. */
+    public RespValue receive(ManagedNode node, Duration timeout) {
+        return waitForReply(node, timeout);
+    }
+
+    /**
      * Sends several requests without waiting for each reply. The first error reply is the last one collected. An error
      * reply or an exception closes the connection, which discards the requests that have not started. Not supported
      * with a {@link Login}.

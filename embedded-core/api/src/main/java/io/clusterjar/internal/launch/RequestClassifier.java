@@ -140,6 +140,12 @@ public final class RequestClassifier {
                         || spec.has(CommandFlag.MAY_REPLICATE) && (spec.categories() & AclCategory.SCRIPTING) != 0);
     }
 
+    /** Returns true if the last classified request only reads data, so that it is safe to repeat. */
+    public boolean isReadOnly() {
+        CommandSpec spec = last.spec;
+        return spec != null && spec.has(CommandFlag.READONLY);
+    }
+
     /** Returns the slot of the first key of the last classified request, or -1 if it has no key. */
     public int slotOf(byte[][] args) {
         CommandSpec spec = last.spec;

@@ -76,7 +76,7 @@ public final class TlsConfigurer implements ConfigListener {
                 || config.flag(ConfigKey.TLS_REPLICATION)
                 || config.flag(ConfigKey.TLS_CLUSTER);
         if (enabled && (reload || !applied)) {
-            net.configureTls(settings());
+            net.configureTls(settings(config));
         }
         applied = enabled;
     }
@@ -91,14 +91,15 @@ public final class TlsConfigurer implements ConfigListener {
         }
     }
 
-    private TlsSettings settings() {
+    /** Returns the TLS settings of a node with this configuration. */
+    public static TlsSettings settings(ServerConfig config) {
         // As with OpenSSL, disabling the cache still lets clients resume with a session ticket.
         int sessions =
                 config.flag(ConfigKey.TLS_SESSION_CACHING) ? config.integer(ConfigKey.TLS_SESSION_CACHE_SIZE) : 1;
         return new TlsSettings(
-                keyFiles(ConfigKey.TLS_CERT_FILE, ConfigKey.TLS_KEY_FILE, ConfigKey.TLS_KEY_FILE_PASS),
+                keyFiles(config, ConfigKey.TLS_CERT_FILE, ConfigKey.TLS_KEY_FILE, ConfigKey.TLS_KEY_FILE_PASS),
                 keyFiles(
-                        ConfigKey.TLS_CLIENT_CERT_FILE,
+                        config, ConfigKey.TLS_CLIENT_CERT_FILE,
                         ConfigKey.TLS_CLIENT_KEY_FILE,
                         ConfigKey.TLS_CLIENT_KEY_FILE_PASS),
                 config.flag(ConfigKey.TLS_CLUSTER) || config.flag(ConfigKey.TLS_REPLICATION),
@@ -113,7 +114,7 @@ public final class TlsConfigurer implements ConfigListener {
                 config.imported().masterTls());
     }
 
-    private KeyFiles keyFiles(ConfigKey certificate, ConfigKey key, ConfigKey password) {
+    private static KeyFiles keyFiles(ServerConfig config, ConfigKey certificate, ConfigKey key, ConfigKey password) {
         return new KeyFiles(config.path(certificate), config.path(key), config.text(password));
     }
 }

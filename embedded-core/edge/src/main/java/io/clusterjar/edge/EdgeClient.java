@@ -1,0 +1,147 @@
+package io.clusterjar.edge;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.DeploymentClosedException;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.edge.internal.client.CallOptions;
+import io.clusterjar.edge.internal.client.SessionPool;
+import io.clusterjar.engine.client.EvalArgs;
+import io.clusterjar.engine.client.JavaReplyDecoder;
+import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.protocol.RespValue;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client of an {@link EdgeRedis}. It executes commands for this machine's slots in process, and follows redirects to
+ * other machines. Immutable and thread-safe. Up to 256 commands run at once, and further callers wait.
+ *
+ * <p>Until its {@linkplain #withTimeout timeout}, the client retries a command that was certainly not executed: after
+ * {@code MOVED}, {@code ASK}, {@code TRYAGAIN}, {@code CLUSTERDOWN}, {@code LOADING} or {@code NOREPLICAS}, and while the
+ * node is stopped or unreachable. A script must therefore not return one of these errors after it has written. The client
+ * also repeats a read whose reply was lost. It never repeats another command that may have been executed.
+ *
+ * <p>ACL rules and {@code rename-command} do not apply on this machine. On other machines, the client authenticates with
+ * this machine's password, or else with {@code masteruser} and {@code masterauth}, and uses the nodes' certificate.
+ *
+ * @since 0.2.0
+ */
+public final class EdgeClient {
+    private final SessionPool sessions;
+    private final CallOptions options;
+
+    EdgeClient(SessionPool sessions) {
+        this(sessions, CallOptions.DEFAULT);
+    }
+
+    private EdgeClient(SessionPool sessions, CallOptions options) {
+        this.sessions = sessions;
+        this.options = options;
+    }
+
+    /**
+     * Returns a client with another time limit for each command, including its retries. The default is 30 seconds. The
+     * limit also ends a blocking command such as {@code BLPOP}. An attempt that began just before the limit can exceed
+     * it by up to three seconds.
+     *
+     * @param timeout from 1 millisecond to 1 day
+     */
+    public EdgeClient withTimeout(Duration timeout) {
+        return new EdgeClient(sessions, options.withTimeout(timeout));
+    }
+
+    /**
+     * Returns a client whose writes return only after {@code replicas} replicas have received them, as with {@code
+     * WAIT}. If they do not within the timeout, the write throws {@link UnconfirmedWriteException}, and is not undone.
+     *
+     * @param replicas 0 or more
+     */
+    public EdgeClient waitingForReplicas(int replicas) {
+        return new EdgeClient(sessions, options.withReplicas(replicas));
+    }
+
+    /**
+     * Returns a client whose writes return only after the master has fsynced them, as with {@code WAITAOF}. Combined with
+     * {@link #waitingForReplicas}, the replicas must fsync them too. Otherwise the write throws {@link
+     * UnconfirmedWriteException}, and is not undone.
+     */
+    public EdgeClient waitingForFsync() {
+        return new EdgeClient(sessions, options.withFsync());
+    }
+
+    /**
+     * Executes a command on the master of its first key. A command without a key, such as {@code SCAN}, runs on one node
+     * of this machine, if possible a master.
+     *
+     * @param words the command and its arguments
+     * @return a {@code String}, {@code Long}, {@code List} or null
+     * @throws RedisErrorException if the reply is an error that the client does not retry
+     * @throws UnconfirmedWriteException if the command may have changed data, but was not confirmed
+     * @throws DeploymentClosedException if the {@link EdgeRedis} is closed; the command has changed nothing
+     * @throws ClusterjarException itself after the timeout or an interrupt; the command has changed nothing
+     * @throws IllegalArgumentException if the command depends on one connection, such as {@code MULTI}, {@code SELECT},
+     *     {@code WAIT} or {@code SUBSCRIBE}
+     */
+    public @Nullable Object execute(String... words) {
+        return JavaReplyDecoder.of(run(RequestArgs.utf8(words)), RedisErrorException::new);
+    }
+
+    /** Executes a binary command like {@link #execute}. Strings in the reply are returned as {@code byte[]}. */
+    public @Nullable Object executeBytes(byte[]... words) {
+        RequestArgs.check("words", words);
+        return JavaReplyDecoder.ofBinary(run(words), RedisErrorException::new);
+    }
+
+    /** Executes {@code GET} and returns the value, or null if the key does not exist. */
+    public @Nullable String get(String key) {
+        return (String) execute("GET", Objects.requireNonNull(key, "key"));
+    }
+
+    /** Executes {@code SET}. */
+    public void set(String key, String value) {
+        execute("SET", Objects.requireNonNull(key, "key"), Objects.requireNonNull(value, "value"));
+    }
+
+    /** Executes {@code INCR} and returns the new value. */
+    public long incr(String key) {
+        return integer("INCR", key);
+    }
+
+    /** Executes {@code DEL} and returns true if the key existed. */
+    public boolean del(String key) {
+        return integer("DEL", key) == 1;
+    }
+
+    /** Executes {@code EXISTS} and returns true if the key exists. */
+    public boolean exists(String key) {
+        return integer("EXISTS", key) == 1;
+    }
+
+    /**
+     * Executes {@code EVAL} on the master of the first key. Use a script where you would use a transaction.
+     *
+     * @return the reply, converted as by {@link #execute}
+     */
+    public @Nullable Object eval(String script, List<String> keys, String... arguments) {
+        return execute(EvalArgs.of(script, keys, arguments));
+    }
+
+    private long integer(String command, String key) {
+        Object reply = execute(command, Objects.requireNonNull(key, "key"));
+        if (reply instanceof Long value) {
+            return value;
+        }
+        throw new ClusterjarException("reply=" + reply + " of " + command + " is not an integer");
+    }
+
+    private RespValue run(byte[][] command) {
+        try {
+            return sessions.execute(command, options);
+        } catch (IOException e) {
+            throw new UnconfirmedWriteException(e.getMessage(), e);
+        }
+    }
+}

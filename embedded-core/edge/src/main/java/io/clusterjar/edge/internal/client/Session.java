@@ -1,0 +1,129 @@
+package io.clusterjar.edge.internal.client;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.Route;
+import io.clusterjar.internal.client.RoutingClient;
+import io.clusterjar.internal.client.SlotMap;
+import io.clusterjar.internal.client.Transport.NotSentException;
+import io.clusterjar.internal.launch.RequestClassifier;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Routes and retries commands on its own connections. Used by one thread at a time.
+ *
+ * <p>Every route starts at a node of this machine, even if the slot was on another machine a moment ago. A redirect in
+ * process costs little, and the nodes learn of a handover at once, so no command goes to a machine that is shutting down.
+ */
+final class Session {
+    /** A route does not wait. This class retries it, because the limit is a time and not a count. */
+    private static final Route.Policy POLICY = new Route.Policy(5, 0, false);
+
+    private static final long FIRST_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long MAX_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(Route.RETRY_DELAY_MS);
+
+    /** The errors with which a server rejects a command before it executes it, for a reason that passes. */
+    private static final List<String> TRANSIENT_ERRORS = List.of(
+            "MOVED ", "ASK ", "TRYAGAIN ", "CLUSTERDOWN ", "LOADING ", "NOREPLICAS ", "UNBLOCKED force unblock");
+
+    private final SessionPool pool;
+    private final LocalNodes nodes;
+    private final Waits waits;
+    private final RequestClassifier classifier;
+    private final Connections connections;
+    private final RoutingClient<Target> router;
+
+    Session(SessionPool pool, LocalNodes nodes, Waits waits, RequestClassifier classifier, Connections connections) {
+        this.pool = pool;
+        this.nodes = nodes;
+        this.waits = waits;
+        this.classifier = classifier;
+        this.connections = connections;
+        this.router = new RoutingClient<>(POLICY, connections);
+    }
+
+    /** Implements {@link SessionPool#execute}. */
+    RespValue execute(byte[][] command, CallOptions options, long deadlineNs) throws IOException, InterruptedException {
+        requireSupported(command);
+        int slot = classifier.slotOf(command);
+        connections.begin(slot, deadlineNs, options.waits() && classifier.mayWrite() ? options : null);
+        long delayNs = FIRST_DELAY_NS;
+        for (int attempt = 0; ; attempt++) {
+            String problem;
+            IOException cause = null;
+            try {
+                Route<Target> route = router.route(slot, firstTarget(slot, attempt));
+                Reply reply = router.execute(route, command);
+                if (!isTransient(reply)) {
+                    return reply.value();
+                }
+                problem = route.node() + " replied " + reply.readableText();
+            } catch (IOException e) {
+                if (!(e instanceof NotSentException) && !classifier.isReadOnly()) {
+                    throw new IOException(name(command) + " is unconfirmed and was not repeated: " + e.getMessage(), e);
+                }
+                problem = e.getMessage();
+                cause = e;
+            }
+            waits.sleep(Math.max(1, Math.min(delayNs, deadlineNs - waits.nowNs())));
+            pool.checkOpen();
+            if (waits.nowNs() - deadlineNs >= 0) {
+                throw new ClusterjarException(
+                        "Timed out after " + Durations.format(options.timeout()) + " retrying " + name(command)
+                                + ", which has changed nothing: " + problem,
+                        cause);
+            }
+            delayNs = Math.min(2 * delayNs, MAX_DELAY_NS);
+        }
+    }
+
+    private void requireSupported(byte[][] command) {
+        String advice =
+                switch (classifier.classify(command)) {
+                    case NONE -> null;
+                    case PINS, UNPINS -> "Use eval(..) for atomic changes";
+                    case DEPENDS_ON_WRITES -> "Use waitingForReplicas(..) or waitingForFsync()";
+                    case CHANGES_STATE, SETS_METADATA, STREAMS -> "Connect a network client to port()";
+                };
+        if (advice != null) {
+            throw new IllegalArgumentException(
+                    "words[0]=" + name(command) + " needs its own connection, which EdgeClient does not have. " + advice);
+        }
+    }
+
+    private Target firstTarget(int slot, int attempt) {
+        if (nodes.isSingle() && nodes.first().isRunning()) {
+            return nodes.first();
+        }
+        SlotMap<Target> slots = router.slots();
+        if (attempt == 0 && slots.owner(slot) instanceof Target.Local cached && cached.isRunning()) {
+            return cached;
+        }
+        Target.Local master = nodes.masterOf(slot);
+        if (master != null) {
+            if (slot != SlotMap.NO_SLOT) {
+                slots.assign(slot, slot, master);
+            }
+            return master;
+        }
+        List<Target> seeds = connections.seeds();
+        return seeds.isEmpty() ? nodes.first() : seeds.get(attempt % seeds.size());
+    }
+
+    private static boolean isTransient(Reply reply) {
+        return reply.isError() && TRANSIENT_ERRORS.stream().anyMatch(reply.text()::startsWith);
+    }
+
+    static String name(byte[][] command) {
+        return Bytes.text(command[0]);
+    }
+
+    void close() {
+        connections.close();
+    }
+}
