@@ -31,6 +31,7 @@ class EdgeClientRoutingTest {
             .nodeTimeout(Duration.ofSeconds(2))
             .password("pässword")
             .config("appendonly", "yes")
+            .config("loglevel", "nothing")
             .startStepped(1);
     private final ClusterNode localMaster = cluster.masterOf(LOCAL);
     private final ClusterNode remoteMaster = cluster.masterOf(REMOTE);
