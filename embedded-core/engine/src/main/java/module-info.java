@@ -13,7 +13,8 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.acl to
             io.clusterjar.core;
     exports io.clusterjar.engine.client to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
     exports io.clusterjar.engine.cluster to
             io.clusterjar.core,
             io.clusterjar.server;
@@ -26,7 +27,8 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.cluster.migration to
             io.clusterjar.core;
     exports io.clusterjar.engine.command to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
     exports io.clusterjar.engine.config to
             io.clusterjar.core,
             io.clusterjar.edge,

@@ -1,6 +1,6 @@
 package io.clusterjar.edge;
 
-import io.clusterjar.LocalClient;
+import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.machine.Machine;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -18,13 +18,13 @@ import java.util.Objects;
  */
 public final class EdgeRedis implements AutoCloseable {
     private final Machine machine;
-    private final LocalClient client;
+    private final EdgeClient client;
 
     /** Starts the subsystems. If one fails, it closes the machine. */
     EdgeRedis(Machine machine) {
         this.machine = machine;
         try {
-            client = machine.closeLater(machine.nodeHandles().get(0).client());
+            client = new EdgeClient(machine.closeLater(new SessionPool(machine.name(), machine.nodes())));
         } catch (RuntimeException | Error e) {
             machine.closeAfter(e);
             throw e;
@@ -40,8 +40,8 @@ public final class EdgeRedis implements AutoCloseable {
         return new EdgeRedisBuilder(Objects.requireNonNull(directory, "directory"));
     }
 
-    /** Returns the in-process client. It is closed with this instance. */
-    public LocalClient client() {
+    /** Returns the in-process client, which all threads can share. It is closed with this instance. */
+    public EdgeClient client() {
         return client;
     }
 

@@ -31,7 +31,6 @@ class EdgeClientRoutingTest {
             .nodeTimeout(Duration.ofSeconds(2))
             .password("pässword")
             .config("appendonly", "yes")
-            .config("loglevel", "nothing")
             .startStepped(1);
     private final ClusterNode localMaster = cluster.masterOf(LOCAL);
     private final ClusterNode remoteMaster = cluster.masterOf(REMOTE);
@@ -203,7 +202,10 @@ class EdgeClientRoutingTest {
     void shouldFollowRedirectToTlsPortWhenClusterUsesTls() {
         try (EmbeddedCluster secure = EmbeddedCluster.builder().masters(3).tls().start();
                 SessionPool sessions = new SessionPool("m", List.of(Handles.server(secure.masterOf(LOCAL))))) {
-            assertThat(new EdgeClient(sessions).withTimeout(Duration.ofSeconds(5)).incr(REMOTE)).isEqualTo(1);
+            assertThat(new EdgeClient(sessions)
+                            .withTimeout(Duration.ofSeconds(5))
+                            .incr(REMOTE))
+                    .isEqualTo(1);
         }
     }
 }

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** The client's methods, limits and thread safety, in real time. Key {@code b} is local, and {@code a} is remote. */
 class EdgeClientTest {
-    private final EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicas(0).start();
+    private final EmbeddedCluster cluster =
+            EmbeddedCluster.builder().masters(3).replicas(0).start();
     private final SessionPool pool = new SessionPool("shop", List.of(Handles.server(cluster.masterOf("b"))));
     private final EdgeClient client = new EdgeClient(pool);
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -39,7 +40,8 @@ class EdgeClientTest {
 
         client.executeBytes("SET".getBytes(UTF_8), "a".getBytes(UTF_8), binary);
 
-        assertThat(client.executeBytes("GET".getBytes(UTF_8), "a".getBytes(UTF_8))).isEqualTo(binary);
+        assertThat(client.executeBytes("GET".getBytes(UTF_8), "a".getBytes(UTF_8)))
+                .isEqualTo(binary);
         assertThat(client.exists("a")).isTrue();
         assertThat(client.del("a")).isTrue();
         assertThat(client.del("a")).isFalse();
@@ -50,7 +52,9 @@ class EdgeClientTest {
 
     @Test
     void shouldRejectBadArguments() {
-        assertThatIllegalArgumentException().isThrownBy(() -> client.execute("MULTI")).withMessageContaining("eval");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> client.execute("MULTI"))
+                .withMessageContaining("eval");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> client.execute("wait", "1", "0"))
                 .withMessageContaining("waitingForReplicas");
@@ -127,10 +131,8 @@ class EdgeClientTest {
     }
 
     private void awaitBlocked(String key, int clients) {
-        cluster.await()
-                .until(
-                        clients + " clients are blocked",
-                        () -> String.valueOf(cluster.masterOf(key).execute("INFO", "clients"))
-                                .contains("blocked_clients:" + clients + "\r"));
+        cluster.await().until(clients + " clients are blocked", () -> String.valueOf(
+                        cluster.masterOf(key).execute("INFO", "clients"))
+                .contains("blocked_clients:" + clients + "\r"));
     }
 }

@@ -99,7 +99,8 @@ public final class TlsConfigurer implements ConfigListener {
         return new TlsSettings(
                 keyFiles(config, ConfigKey.TLS_CERT_FILE, ConfigKey.TLS_KEY_FILE, ConfigKey.TLS_KEY_FILE_PASS),
                 keyFiles(
-                        config, ConfigKey.TLS_CLIENT_CERT_FILE,
+                        config,
+                        ConfigKey.TLS_CLIENT_CERT_FILE,
                         ConfigKey.TLS_CLIENT_KEY_FILE,
                         ConfigKey.TLS_CLIENT_KEY_FILE_PASS),
                 config.flag(ConfigKey.TLS_CLUSTER) || config.flag(ConfigKey.TLS_REPLICATION),

@@ -48,8 +48,8 @@ final class RemoteConnection implements RespLink.Owner {
         this.runtime = runtime;
         this.waits = waits;
         this.host = dial.host();
-        this.link = runtime.call(
-                host, () -> new RespLink(handler -> host.net().connect(dial.listener(), handler), this));
+        this.link =
+                runtime.call(host, () -> new RespLink(handler -> host.net().connect(dial.listener(), handler), this));
     }
 
     /** Connects and authenticates. */

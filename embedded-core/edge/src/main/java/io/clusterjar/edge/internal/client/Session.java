@@ -91,8 +91,8 @@ final class Session {
                     case CHANGES_STATE, SETS_METADATA, STREAMS -> "Connect a network client to port()";
                 };
         if (advice != null) {
-            throw new IllegalArgumentException(
-                    "words[0]=" + name(command) + " needs its own connection, which EdgeClient does not have. " + advice);
+            throw new IllegalArgumentException("words[0]=" + name(command)
+                    + " needs its own connection, which EdgeClient does not have. " + advice);
         }
     }
 

@@ -58,8 +58,9 @@ public final class SessionPool implements AutoCloseable {
         try {
             checkOpen();
             if (!waits.acquire(permits, timeoutNs)) {
-                throw new ClusterjarException("Timed out after " + Durations.format(options.timeout()) + " before sending "
-                        + Session.name(command) + ", because " + MAX_SESSIONS + " commands are in progress");
+                throw new ClusterjarException(
+                        "Timed out after " + Durations.format(options.timeout()) + " before sending "
+                                + Session.name(command) + ", because " + MAX_SESSIONS + " commands are in progress");
             }
             try {
                 return executeInSession(command, options, deadlineNs);
