@@ -46,7 +46,8 @@ module io.clusterjar.engine {
             io.clusterjar.edge,
             io.clusterjar.server;
     exports io.clusterjar.engine.persistence.rdb to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
     exports io.clusterjar.engine.port.disk to
             io.clusterjar.chronicle,
             io.clusterjar.core,

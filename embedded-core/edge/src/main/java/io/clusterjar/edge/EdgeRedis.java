@@ -1,5 +1,6 @@
 package io.clusterjar.edge;
 
+import io.clusterjar.edge.internal.backup.Backup;
 import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.machine.Machine;
 import java.nio.file.Path;
@@ -48,6 +49,25 @@ public final class EdgeRedis implements AutoCloseable {
     /** Returns the port for clients. */
     public int port() {
         return machine.nodes().get(0).clientAddress().port();
+    }
+
+    /**
+     * Writes the keys and functions of one moment as an RDB file, while clients continue. The node may be a replica,
+     * even one whose link is down. The outbox, the configuration and the ACL users are not included.
+     *
+     * <p>The data is streamed to {@code temp-*.rdb} beside {@code file}, which is synced, verified and renamed. After a
+     * failure or a kill an existing {@code file} is unchanged, but a kill leaves the temporary file. The backup waits
+     * for a running AOF rewrite or save, and delays the next one.
+     *
+     * @throws io.clusterjar.ClusterjarException if the node is down or loading, stops, or writes no key for 60 seconds,
+     *     or if it is a replica that has no keys and is not in sync
+     * @throws java.io.UncheckedIOException if the file cannot be written, or the thread is interrupted
+     * @throws IllegalArgumentException if the file is inside the directory of a node
+     * @throws IllegalStateException on a machine of a cluster
+     * @see EdgeRedisBuilder#restoreFrom
+     */
+    public void backup(Path file) {
+        Backup.write(machine, Objects.requireNonNull(file, "file"));
     }
 
     Machine machine() {

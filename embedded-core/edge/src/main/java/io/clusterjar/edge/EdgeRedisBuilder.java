@@ -3,10 +3,12 @@ package io.clusterjar.edge;
 import io.clusterjar.ChronicleStorage;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Storage;
+import io.clusterjar.edge.internal.backup.Restore;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.edge.internal.machine.TlsFiles;
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
+import io.clusterjar.engine.config.ServerConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,7 @@ public final class EdgeRedisBuilder {
     private @Nullable TlsFiles tls;
     private ServerVersion version = ServerVersion.REDIS_7_2;
     private @Nullable Path aclFile;
+    private @Nullable Restore restore;
     private @Nullable UpstreamSettings upstream;
 
     EdgeRedisBuilder(Path directory) {
@@ -147,6 +150,35 @@ public final class EdgeRedisBuilder {
         return this;
     }
 
+    /**
+     * Starts with the data of an RDB file, such as a {@linkplain EdgeRedis#backup backup}. {@link #start()} first
+     * verifies the whole file: its version, its structure and, if it has one, its checksum. It fails without changing
+     * the data if the file is invalid, or if the directory is in use or has data. The outbox is left unchanged.
+     *
+     * <p>The call can stay in the code. It has no effect if the data was restored from the same path or from a copy of
+     * the file, even if the file has since been overwritten or removed. {@code node-1/restored-from} records that.
+     */
+    public EdgeRedisBuilder restoreFrom(Path file) {
+        restore = new Restore(directory, Objects.requireNonNull(file, "file"), false);
+        return this;
+    }
+
+    /**
+     * Like {@link #restoreFrom}, but accepts a directory that has data. Once the file is verified, {@code node-1} is
+     * renamed to {@code replaced-} and the time in UTC, and is never deleted.
+     */
+    public EdgeRedisBuilder restoreReplacing(Path file) {
+        restore = new Restore(directory, Objects.requireNonNull(file, "file"), true);
+        return this;
+    }
+
+    private void runRestore(ServerConfig config) {
+        Restore.recover(directory);
+        if (restore != null) {
+            restore.run(config);
+        }
+    }
+
     MachineSettings settings() {
         return new MachineSettings(
                 name,
@@ -170,6 +202,6 @@ public final class EdgeRedisBuilder {
      * @throws io.clusterjar.StartFailedException if the directory or the port is in use, or the data cannot be loaded
      */
     public EdgeRedis start() {
-        return new EdgeRedis(MachineLauncher.start(settings()));
+        return new EdgeRedis(MachineLauncher.start(settings(), this::runRestore));
     }
 }

@@ -83,7 +83,11 @@ public final class NodeBackup {
             run(source, snapshot, out);
         } finally {
             if (!hasEnded()) {
-                deployment.launcher().ifOpen(snapshot::cancel);
+                deployment.launcher().ifOpen(() -> {
+                    if (isUp(source)) {
+                        snapshot.cancel();
+                    }
+                });
             }
         }
         UncheckedIOException thrown = failure;
@@ -98,6 +102,7 @@ public final class NodeBackup {
         long lastKeys = -1;
         Duration stalled = Duration.ZERO;
         while (!hasEnded()) {
+            deployment.checkOpen();
             long written = deployment.callAtSafepoint(() -> startOrCheck(source, snapshot));
             stalled = written == lastKeys ? stalled.plus(POLL_INTERVAL) : Duration.ZERO;
             lastKeys = written;
@@ -112,16 +117,22 @@ public final class NodeBackup {
 
     /** Returns the number of keys written so far. Runs at a safepoint. */
     private long startOrCheck(RedisNode source, NodeSnapshot snapshot) {
-        if (!hasEnded() && !snapshot.isRunning()) {
-            if (started
-                    || node.state() == ManagedNode.State.DOWN
-                    || !node.redisNode().equals(source)) {
-                throw new ClusterjarException(message("the node stopped during the backup"));
-            }
+        if (hasEnded()) {
+            return 0;
+        }
+        if (!isUp(source) || (started && !snapshot.isRunning())) {
+            throw new ClusterjarException(message("the node stopped during the backup"));
+        }
+        if (!started) {
             requireData();
             started = snapshot.tryStart();
         }
         return snapshot.keysWritten();
+    }
+
+    /** Returns false if the node has stopped, even if it has restarted since. */
+    private boolean isUp(RedisNode source) {
+        return node.state() != ManagedNode.State.DOWN && node.redisNode().equals(source);
     }
 
     private void requireData() {

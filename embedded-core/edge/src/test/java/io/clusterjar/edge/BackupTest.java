@@ -1,0 +1,297 @@
+package io.clusterjar.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.edge.internal.backup.Backup;
+import io.clusterjar.edge.internal.machine.Machine;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.RealServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
+
+class BackupTest {
+    private static final int ACCOUNTS = 10_000;
+    /** Each account is a balance of 100, padded so that Chronicle stores it off the heap. */
+    private static final String FILL =
+            "for i = 1, ARGV[1] do redis.call('SET', 'account:' .. i, string.format('%-99d', 100)) end";
+
+    private static final String TRANSFER = """
+            for i = 1, 20 do
+              local n = redis.call('INCR', 'transfers')
+              for account, amount in ipairs({-1, 1}) do
+                local key = 'account:' .. ((n * 7919 + account * 4999) % ARGV[1] + 1)
+                redis.call('SET', key, string.format('%-99d', redis.call('GET', key) + amount))
+              end
+            end""";
+    private static final String TOTAL = """
+            local sum = 0
+            for i = 1, ARGV[1] do sum = sum + redis.call('GET', 'account:' .. i) end
+            return tostring(sum)""";
+
+    @TempDir
+    Path directory;
+
+    private EdgeRedisBuilder builder(String name, boolean chronicle) {
+        EdgeRedisBuilder builder = EdgeRedis.builder(directory.resolve(name)).config("appendfsync", "no");
+        return chronicle ? builder.chronicle(ACCOUNTS, 100) : builder;
+    }
+
+    private Path file() {
+        return directory.resolve("backups").resolve("shop.rdb");
+    }
+
+    private static Object run(EdgeRedis edge, String script) {
+        return edge.client().execute("EVAL", script, "0", "" + ACCOUNTS);
+    }
+
+    private static ClusterNode node(EdgeRedis edge) {
+        return edge.machine().nodeHandles().get(0);
+    }
+
+    /** Restarts the node, after which Chronicle has no value on the heap. */
+    private EdgeRedis startWithAccounts(boolean chronicle) {
+        try (EdgeRedis edge = builder("source", chronicle).start()) {
+            run(edge, FILL);
+        }
+        return builder("source", chronicle).start();
+    }
+
+    /** Returns the number of transfers that were acknowledged before the backup began. */
+    private long backUpDuringTransfers(boolean chronicle) throws Exception {
+        try (EdgeRedis edge = startWithAccounts(chronicle)) {
+            AtomicBoolean stop = new AtomicBoolean();
+            CountDownLatch running = new CountDownLatch(1);
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+                try (Jedis client = new Jedis("127.0.0.1", edge.port(), 60_000)) {
+                    while (!stop.get()) {
+                        client.eval(TRANSFER, 0, "" + ACCOUNTS);
+                        running.countDown();
+                    }
+                }
+            });
+            try {
+                assertThat(running.await(60, TimeUnit.SECONDS)).isTrue();
+                long before = Long.parseLong(edge.client().get("transfers"));
+                edge.backup(file());
+                return before;
+            } finally {
+                stop.set(true);
+                writer.get(60, TimeUnit.SECONDS);
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "chronicle={0}")
+    @ValueSource(booleans = {false, true})
+    void shouldRestoreAConsistentStateWhenClientsWroteDuringTheBackup(boolean chronicle) throws Exception {
+        long acknowledged = backUpDuringTransfers(chronicle);
+
+        try (EdgeRedis restored =
+                builder("restored", chronicle).restoreFrom(file()).start()) {
+            assertThat(run(restored, TOTAL)).isEqualTo("" + 100 * ACCOUNTS);
+            assertThat(Long.parseLong(restored.client().get("transfers"))).isGreaterThanOrEqualTo(acknowledged);
+        }
+        assertOnlyTheBackupExists();
+    }
+
+    @Test
+    void shouldBeLoadedByRealRedis() throws Exception {
+        RealRedis.require(RealServer.REDIS_7_2);
+        backUpDuringTransfers(false);
+
+        try (RealRedis redis = RealRedis.start("--dir", file().getParent().toString(), "--dbfilename", "shop.rdb");
+                EmbeddedRedis waiter = EmbeddedRedis.builder().start();
+                Jedis client = new Jedis("127.0.0.1", redis.port(), 60_000)) {
+            waiter.await()
+                    .untilAsserted(() -> assertThat(client.info("persistence")).contains("\nloading:0"));
+            assertThat(client.eval(TOTAL, 0, "" + ACCOUNTS)).isEqualTo("" + 100 * ACCOUNTS);
+        }
+    }
+
+    @Test
+    void shouldBackUpAReplicaWhoseUpstreamIsOffline() {
+        EmbeddedRedis central = EmbeddedRedis.builder().start();
+        try (central;
+                EdgeRedis edge = builder("source", false)
+                        .replicaOf(Upstream.at("127.0.0.1", central.port()))
+                        .start()) {
+            central.initialMaster().execute("SET", "price", "7");
+            edge.machine().handle().await().untilAsserted(() -> assertThat(
+                            edge.client().get("price"))
+                    .isEqualTo("7"));
+            central.close();
+
+            edge.backup(file());
+        }
+
+        try (EdgeRedis restored = builder("restored", false).restoreFrom(file()).start()) {
+            assertThat(restored.client().get("price")).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void shouldKeepThePreviousBackupWhenAReplicaHasNeverSynchronised() throws IOException {
+        writePreviousBackup();
+        try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
+            central.initialMaster().pause();
+            try (EdgeRedis edge = builder("source", false)
+                    .replicaOf(Upstream.at("127.0.0.1", central.port()))
+                    .start()) {
+                assertThatThrownBy(() -> edge.backup(file()))
+                        .isInstanceOf(ClusterjarException.class)
+                        .hasMessageContaining("has no keys and is not in sync");
+            }
+        }
+        assertPreviousBackupIsKept();
+    }
+
+    @Test
+    void shouldKeepThePreviousBackupWhenTheNodeCrashesMeanwhile() throws IOException {
+        writePreviousBackup();
+        try (EdgeRedis edge = startWithAccounts(false)) {
+            CompletableFuture<Void> backup = startBackupOfPausedNode(edge);
+            node(edge).crash();
+
+            assertThatThrownBy(backup::join).hasMessageContaining("the node stopped during the backup");
+        }
+        assertPreviousBackupIsKept();
+    }
+
+    @Test
+    void shouldKeepThePreviousBackupWhenTheMachineClosesMeanwhile() throws IOException {
+        writePreviousBackup();
+        CompletableFuture<Void> backup;
+        try (EdgeRedis edge = startWithAccounts(false)) {
+            backup = startBackupOfPausedNode(edge);
+        }
+
+        assertThatThrownBy(backup::join).hasMessageFindingMatch("closed|the node stopped");
+        assertPreviousBackupIsKept();
+    }
+
+    @ParameterizedTest(name = "chronicle={0}")
+    @ValueSource(booleans = {false, true})
+    void shouldContainTheKeysOfItsStartWhenTheyAreFlushedMeanwhile(boolean chronicle) {
+        try (EdgeRedis edge = startWithAccounts(chronicle)) {
+            CompletableFuture<Void> backup = startBackupOfPausedNode(edge);
+            executeDirectly(edge, "FLUSHALL");
+            node(edge).resume();
+            backup.join();
+            assertThat(node(edge).keyCount()).isZero();
+        }
+
+        try (EdgeRedis restored = builder("restored", false).restoreFrom(file()).start()) {
+            assertThat(run(restored, TOTAL)).isEqualTo("" + 100 * ACCOUNTS);
+        }
+    }
+
+    /** Runs a command even if the node is paused. */
+    private static String executeDirectly(EdgeRedis edge, String command) {
+        Server server = edge.machine().nodes().get(0);
+        return Bytes.text(server.deployment()
+                .callAtSafepoint(
+                        () -> server.managedNode().redisNode().data().execute(0, Args.of(Bytes.latin1(command)))));
+    }
+
+    /** Returns once the snapshot has begun. It cannot end before the node resumes. */
+    private CompletableFuture<Void> startBackupOfPausedNode(EdgeRedis edge) {
+        node(edge).pause();
+        CompletableFuture<Void> backup = CompletableFuture.runAsync(() -> edge.backup(file()));
+        edge.machine().handle().await().untilAsserted(() -> assertThat(executeDirectly(edge, "INFO"))
+                .contains("total_forks:1"));
+        return backup;
+    }
+
+    @Test
+    void shouldCancelTheSnapshotWhenTheCallerIsInterrupted() throws IOException {
+        writePreviousBackup();
+        try (EdgeRedis edge = startWithAccounts(false)) {
+            node(edge).pause();
+            Thread.currentThread().interrupt();
+            try {
+                assertThatThrownBy(() -> edge.backup(file())).hasMessageContaining("Interrupted");
+            } finally {
+                assertThat(Thread.interrupted()).isTrue();
+            }
+            assertPreviousBackupIsKept();
+
+            node(edge).resume();
+            edge.backup(file());
+            assertThat(file()).binaryContent().startsWith(Bytes.latin1("REDIS"));
+        }
+    }
+
+    @Test
+    void shouldWaitForAnAofRewrite() {
+        try (EdgeRedis edge = builder("source", false).start()) {
+            run(edge, FILL);
+            edge.client().execute("BGREWRITEAOF");
+            edge.backup(file());
+        }
+
+        try (EdgeRedis restored = builder("restored", false).restoreFrom(file()).start()) {
+            assertThat(node(restored).keyCount()).isEqualTo(ACCOUNTS);
+        }
+    }
+
+    @Test
+    void shouldRefuseADirectoryAndTheFilesOfTheNode() {
+        try (EdgeRedis edge = builder("source", false).start()) {
+            assertThatThrownBy(() -> edge.backup(directory))
+                    .isInstanceOf(UncheckedIOException.class)
+                    .hasMessageContaining("Is a directory");
+            assertThatThrownBy(() -> edge.backup(directory.resolve("source/node-1/dump.rdb")))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("is inside the directory of a node");
+        }
+    }
+
+    @Test
+    void shouldRefuseAMachineOfACluster() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1);
+                Machine machine = new Machine(
+                        builder("source", false).settings(),
+                        cluster,
+                        cluster.nodes().subList(0, 1))) {
+            assertThatThrownBy(() -> Backup.write(machine, file()))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("redis-cli --cluster backup");
+        }
+    }
+
+    private void writePreviousBackup() throws IOException {
+        Files.createDirectories(file().getParent());
+        Files.writeString(file(), "previous");
+    }
+
+    private void assertPreviousBackupIsKept() throws IOException {
+        assertThat(file()).hasContent("previous");
+        assertOnlyTheBackupExists();
+    }
+
+    private void assertOnlyTheBackupExists() throws IOException {
+        try (Stream<Path> files = Files.list(file().getParent())) {
+            assertThat(files).containsExactly(file());
+        }
+    }
+}
