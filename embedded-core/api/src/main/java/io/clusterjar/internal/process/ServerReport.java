@@ -71,7 +71,7 @@ record ServerReport(
         return new ServerReport(status.withUnknownOffset(), owners, openSlots, false, replicationId);
     }
 
-    private static Map<String, String> fields(String text) {
+    static Map<String, String> fields(String text) {
         Map<String, String> fields = new LinkedHashMap<>();
         for (String line : text.split("\r?\n")) {
             int colon = line.indexOf(':');

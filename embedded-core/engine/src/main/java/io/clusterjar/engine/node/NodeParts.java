@@ -27,6 +27,7 @@ import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
 import io.clusterjar.engine.persistence.snapshot.SaveCommands;
 import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
+import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.disk.OffHeapConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ClusterFeature;
@@ -55,10 +56,12 @@ final class NodeParts {
     final @Nullable ClusterAgent cluster;
     final SnapshotLoader loading;
     final ClusterTrace trace;
+    final Disk disk;
 
     NodeParts(NodePorts ports, ServerConfig config, Address address, ClusterTrace trace, ProcessControl process) {
         this.config = config;
         this.trace = trace;
+        disk = ports.disk();
         limitDatabasesInClusterMode();
         engine = new Engine(
                 new NodeEnvironment.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory(), trace),

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The role, epochs and slots of a Redis node in its own view. Use it only on the node's thread or at a safepoint. */
 public final class NodeView {
+    private final NodeParts parts;
     private final ServerConfig config;
     private final ClientListeners listeners;
     private final Engine engine;
@@ -32,6 +33,7 @@ public final class NodeView {
     private final @Nullable ClusterAgent cluster;
 
     NodeView(NodeParts parts) {
+        this.parts = parts;
         config = parts.config;
         listeners = parts.listeners;
         engine = parts.engine;
@@ -90,6 +92,10 @@ public final class NodeView {
                 state.ok(),
                 flagged(state, NodeFlag.PFAIL),
                 flagged(state, NodeFlag.FAIL));
+    }
+
+    public NodeVitals vitals() {
+        return NodeVitals.of(parts);
     }
 
     private Set<Address> flagged(ClusterState state, int flag) {

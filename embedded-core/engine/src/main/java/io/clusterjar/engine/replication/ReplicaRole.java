@@ -42,6 +42,10 @@ final class ReplicaRole implements MasterLink.Owner {
     private boolean canPartialResync;
     private long lostAtMs;
     private long fullSyncs;
+    /** The wall time at which the data was last current, or 0. Unlike timeouts, its age includes stalls. */
+    private long dataCurrentAtMs;
+
+    private @Nullable String linkFailure;
 
     ReplicaRole(
             NodeEnvironment env,
@@ -120,7 +124,24 @@ final class ReplicaRole implements MasterLink.Owner {
         return lostAtMs;
     }
 
+    long dataAgeMs() {
+        return dataCurrentAtMs == 0 ? -1 : Math.max(0, nowMs() - dataCurrentAtMs);
+    }
+
+    @Nullable
+    String linkFailure() {
+        return linkFailure;
+    }
+
+    /** Called when the link has delivered data, or would have delivered the pings of skipped idle time. */
+    void onStreamReceived() {
+        if (link != null && isLinkUp()) {
+            dataCurrentAtMs = link.lastIoMs();
+        }
+    }
+
     void onClockShifted(long deltaMs) {
+        dataCurrentAtMs += dataCurrentAtMs == 0 ? 0 : Math.min(0, deltaMs);
         lostAtMs += lostAtMs == 0 ? 0 : deltaMs;
         if (link != null) {
             link.onPingsSkipped(deltaMs);
@@ -142,6 +163,7 @@ final class ReplicaRole implements MasterLink.Owner {
         }
         closeLink();
         master = newMaster;
+        linkFailure = null;
         backoff.reset();
         replication.config().setReplicaOf(newMaster.host() + " " + newMaster.port());
         if (wasMaster) {
@@ -175,6 +197,7 @@ final class ReplicaRole implements MasterLink.Owner {
         master = null;
         replication.config().setReplicaOf("");
         lostAtMs = 0;
+        dataCurrentAtMs = 0;
     }
 
     void close() {
@@ -315,6 +338,7 @@ final class ReplicaRole implements MasterLink.Owner {
         SnapshotLoader.Mode mode = SnapshotLoading.loadMode(replication, rdb, id);
         if (mode == SnapshotLoader.Mode.FLUSH_FIRST) {
             canPartialResync = false; // until now the old data was intact and allowed a partial resync
+            dataCurrentAtMs = 0;
             replication.replicas().disconnectAll();
             replication.replState().closeBacklog(); // sub-replicas need a full resync too, even if loading fails
         }
@@ -351,6 +375,8 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public void onConnected() {
+        linkFailure = null;
+        onStreamReceived();
         backoff.reset();
         if (link != null) {
             masterClient(link); // the master counts as a client even before it sends a command
@@ -392,6 +418,7 @@ final class ReplicaRole implements MasterLink.Owner {
             return;
         }
         env.stats().netReplInputBytes += length;
+        onStreamReceived();
         Connection client;
         try {
             client = masterClient(source);
@@ -452,6 +479,7 @@ final class ReplicaRole implements MasterLink.Owner {
         boolean wasInSync = canPartialResync && link != null && link.wasConnected();
         boolean psyncSent = link != null && link.psyncSent();
         linkLog.lost(reason, link != null && link.wasConnected());
+        linkFailure = reason.isEmpty() ? null : reason;
         link = null;
         resetStream();
         if (isFailoverInProgress()) {

@@ -414,6 +414,21 @@ public final class Replication implements Replicator, PropagationSink, ConfigLis
         return replicaRole.lastInteractionMs();
     }
 
+    /** Returns the time since this replica last received its master's stream, or -1 if it has no such data. */
+    public long dataAgeMs() {
+        return replicaRole.dataAgeMs();
+    }
+
+    /** Returns the number of bytes that this replica has received but not yet applied. */
+    public int unappliedBytes() {
+        return replicaRole.unappliedBytes();
+    }
+
+    /** Returns the reason why the master link was lost or the last attempt failed, or null. */
+    public @Nullable String linkFailure() {
+        return replicaRole.linkFailure();
+    }
+
     /** Returns the metadata for a persisted file, including the replication ID if it allows a partial resync. */
     public RdbInfo rdbInfo() {
         String version = config().profile().version();

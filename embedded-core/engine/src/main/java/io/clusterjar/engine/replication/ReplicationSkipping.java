@@ -92,6 +92,7 @@ final class ReplicationSkipping implements Skippable {
         boolean live = master != null && master.lastIoMs() >= liveSinceMs;
         if (master != null && live) {
             master.onPingsSkipped(skippedMs);
+            replication.replicaRole().onStreamReceived();
             pinged = replication.isMasterLinkUp();
         }
         if (pinged || live) {

@@ -60,6 +60,12 @@ public final class ScriptingService {
         return current;
     }
 
+    /** Returns true if a paused script has run for so long that other clients get {@code BUSY}. */
+    public boolean isBusy() {
+        ScriptRun run = runtime != null && runtime.runner().isPaused() ? runtime.runner().current() : null;
+        return run != null && run.isBusy;
+    }
+
     /** Returns true if a paused script is deferring other clients and is not yet busy. */
     public boolean isDeferringClients() {
         return runtime != null && runtime.runner().isDeferringClients();

@@ -679,9 +679,13 @@ public final class AppendOnlyFile implements PropagationSink, ConfigListener, Sn
     // ---- status
 
     /** Returns the disk error that blocks writes, or null. */
-    @Nullable
-    String failure() {
+    public @Nullable String failure() {
         return state == State.OFF ? null : writer.errors().current();
+    }
+
+    /** Returns true if the AOF is on and its last rewrite failed. */
+    public boolean lastRewriteFailed() {
+        return state != State.OFF && lastFailed;
     }
 
     /** Returns the replication offset up to which all writes are fsynced, or -1 if the AOF is off. */
