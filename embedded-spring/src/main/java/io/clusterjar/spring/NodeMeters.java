@@ -28,7 +28,11 @@ final class NodeMeters implements MeterBinder {
             CommandTotal calls = new CommandTotal("calls=");
             CommandTotal micros = new CommandTotal("usec=");
             FunctionTimer.builder(
-                            NodeGauge.PREFIX + "commands", node, it -> (long) calls.read(it), micros::read, TimeUnit.MICROSECONDS)
+                            NodeGauge.PREFIX + "commands",
+                            node,
+                            it -> (long) calls.read(it),
+                            micros::read,
+                            TimeUnit.MICROSECONDS)
                     .tags(tags)
                     .register(registry);
             for (NodeGauge gauge : NodeGauge.values()) {

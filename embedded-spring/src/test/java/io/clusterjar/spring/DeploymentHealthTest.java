@@ -15,7 +15,10 @@ class DeploymentHealthTest {
     private static double gauge(RedisDeployment deployment, String name, ClusterNode node) {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         new NodeMeters(deployment).bindTo(registry);
-        return registry.get("clusterjar." + name).tag("node", node.name()).gauge().value();
+        return registry.get("clusterjar." + name)
+                .tag("node", node.name())
+                .gauge()
+                .value();
     }
 
     private static String status(RedisDeployment deployment) {
@@ -32,12 +35,14 @@ class DeploymentHealthTest {
             assertThat(status(local)).isEqualTo("DOWN");
 
             central.initialMaster().resume();
-            local.await().untilAsserted(() -> assertThat(gauge(local, "replication.link.up", replica)).isOne());
+            local.await().untilAsserted(() -> assertThat(gauge(local, "replication.link.up", replica))
+                    .isOne());
             assertThat(status(local)).isEqualTo("UP");
             assertThat(gauge(local, "replication.lag", replica)).isZero();
 
             central.initialMaster().crash();
-            local.await().untilAsserted(() -> assertThat(gauge(local, "replication.link.up", replica)).isZero());
+            local.await().untilAsserted(() -> assertThat(gauge(local, "replication.link.up", replica))
+                    .isZero());
             assertThat(status(local)).isEqualTo("UP");
             assertThat(gauge(local, "replication.lag", replica)).isNaN();
             assertThat(gauge(local, "replication.age", replica)).isNotNegative();
@@ -61,20 +66,21 @@ class DeploymentHealthTest {
 
     @Test
     void shouldBeDownWhileAStandaloneMasterCannotWriteItsAof() {
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().config("appendonly", "yes").start()) {
-            assertDownWhileTheDiskIsFull(redis);
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().config("appendonly", "yes").start()) {
+            assertDownWhileTheDiskIsFull(redis, redis.initialMaster());
         }
     }
 
     @Test
     void shouldBeDownWhileOneMasterOfAClusterCannotWriteItsAof() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).config("appendonly", "yes").start()) {
-            assertDownWhileTheDiskIsFull(cluster);
+        try (EmbeddedCluster cluster =
+                EmbeddedCluster.builder().masters(3).config("appendonly", "yes").start()) {
+            assertDownWhileTheDiskIsFull(cluster, cluster.masterOf("a"));
         }
     }
 
-    private static void assertDownWhileTheDiskIsFull(RedisDeployment deployment) {
-        ClusterNode master = deployment.masterOf("a");
+    private static void assertDownWhileTheDiskIsFull(RedisDeployment deployment, ClusterNode master) {
         Fault full = master.disk().full();
         master.execute("SET", "a", "1");
 

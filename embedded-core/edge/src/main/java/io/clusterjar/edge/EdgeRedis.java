@@ -25,6 +25,7 @@ public final class EdgeRedis implements AutoCloseable {
     EdgeRedis(Machine machine) {
         this.machine = machine;
         try {
+            machine.startMonitoring();
             client = new EdgeClient(machine.closeLater(new SessionPool(machine.name(), machine.nodes())));
         } catch (RuntimeException | Error e) {
             machine.closeAfter(e);
@@ -68,6 +69,14 @@ public final class EdgeRedis implements AutoCloseable {
      */
     public void backup(Path file) {
         Backup.write(machine, Objects.requireNonNull(file, "file"));
+    }
+
+    /**
+     * Returns the current health. It never waits for a node or a disk, and also works after {@link #close()}. The nodes
+     * are sampled four times a second, and the disk space once a second.
+     */
+    public EdgeHealth health() {
+        return machine.monitor().health();
     }
 
     Machine machine() {

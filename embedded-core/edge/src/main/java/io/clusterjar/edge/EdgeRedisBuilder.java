@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class EdgeRedisBuilder {
     private final Path directory;
     private final List<Map.Entry<String, String>> parameters = new ArrayList<>();
     private final List<Path> configFiles = new ArrayList<>();
+    private final List<Consumer<EdgeEvent>> listeners = new ArrayList<>();
     private String name = "edge";
     private Storage storage;
     private @Nullable String bind;
@@ -179,6 +181,16 @@ public final class EdgeRedisBuilder {
         }
     }
 
+    /**
+     * Adds a listener for the events that are also logged. Each listener runs on a thread of its own, so it may block
+     * and use the client, and its first call can precede the return of {@link #start()}. Its exceptions are logged. If
+     * it falls 1,024 events behind, it loses the oldest. {@link EdgeRedis#close()} interrupts it after two seconds.
+     */
+    public EdgeRedisBuilder listener(Consumer<EdgeEvent> listener) {
+        listeners.add(Objects.requireNonNull(listener, "listener"));
+        return this;
+    }
+
     MachineSettings settings() {
         return new MachineSettings(
                 name,
@@ -192,7 +204,8 @@ public final class EdgeRedisBuilder {
                 parameters,
                 configFiles,
                 aclFile,
-                upstream);
+                upstream,
+                listeners);
     }
 
     /**

@@ -66,13 +66,18 @@ public enum NodeGauge {
             case MEMORY_USED -> vitals == null ? Double.NaN : vitals.usedMemoryBytes();
             case CLIENTS -> vitals == null ? Double.NaN : vitals.clients();
             case EPOCH -> vitals == null ? Double.NaN : node.status().currentEpoch();
-            case CLUSTER_OK -> vitals == null || !node.clustered() ? Double.NaN : flag(node.status().clusterOk());
+            case CLUSTER_OK ->
+                vitals == null || !node.clustered()
+                        ? Double.NaN
+                        : flag(node.status().clusterOk());
             case LINK_UP -> vitals == null || node.isMaster() ? Double.NaN : flag(node.isLinkUp());
             case AOF_ERROR ->
                 vitals == null
                         ? Double.NaN
-                        : flag(vitals.storage().aofError() != null || vitals.storage().aofRewriteFailed());
-            case RDB_ERROR -> vitals == null ? Double.NaN : flag(vitals.storage().saveFailed());
+                        : flag(vitals.storage().aofError() != null
+                                || vitals.storage().aofRewriteFailed());
+            case RDB_ERROR ->
+                vitals == null ? Double.NaN : flag(vitals.storage().saveFailed());
             case LAST_SAVE -> vitals == null ? Double.NaN : vitals.storage().lastSaveSeconds();
         };
     }

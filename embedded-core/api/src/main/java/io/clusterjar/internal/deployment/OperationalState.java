@@ -39,7 +39,8 @@ public record OperationalState(
 
     /** Reads all but the disk space of an embedded node. Call it at a safepoint, unless the node is down. */
     public static OperationalState ofEmbedded(Server node) {
-        return read(node, node.isRunning() ? node.managedNode().redisNode().view().vitals() : null);
+        return read(
+                node, node.isRunning() ? node.managedNode().redisNode().view().vitals() : null);
     }
 
     private static OperationalState ofRedisServer(Server node) {
@@ -49,7 +50,9 @@ public record OperationalState(
 
     private static OperationalState read(Server node, @Nullable NodeVitals vitals) {
         NodeStatus status = node.managedNode().status();
-        long ageMs = vitals == null || status.master() ? NodeVitals.UNKNOWN : vitals.link().dataAgeMs();
+        long ageMs = vitals == null || status.master()
+                ? NodeVitals.UNKNOWN
+                : vitals.link().dataAgeMs();
         return new OperationalState(
                 node.state(),
                 node.deployment().topology().isCluster(),

@@ -36,7 +36,8 @@ public record NodeVitals(
      * @param failure the reason why the link was lost or the last attempt failed, or null
      * @param servesStaleData {@code replica-serve-stale-data}
      */
-    public record Link(long dataAgeMs, long unappliedBytes, @Nullable String failure, boolean servesStaleData) {}
+    public record Link(
+            long dataAgeMs, long unappliedBytes, @Nullable String failure, boolean servesStaleData) {}
 
     /**
      * The state of persistence.
@@ -69,8 +70,7 @@ public record NodeVitals(
         return new NodeVitals(
                 replication.isLoading(),
                 parts.scripts.isBusy(),
-                !replication.isReplica()
-                        && replication.goodReplicas() < config.number(ConfigKey.MIN_REPLICAS_TO_WRITE),
+                !replication.isReplica() && replication.goodReplicas() < config.number(ConfigKey.MIN_REPLICAS_TO_WRITE),
                 memory.countedBytes() + memory.replicaOutputBytes(),
                 clients,
                 new Link(

@@ -62,7 +62,9 @@ public final class ScriptingService {
 
     /** Returns true if a paused script has run for so long that other clients get {@code BUSY}. */
     public boolean isBusy() {
-        ScriptRun run = runtime != null && runtime.runner().isPaused() ? runtime.runner().current() : null;
+        ScriptRun run = runtime != null && runtime.runner().isPaused()
+                ? runtime.runner().current()
+                : null;
         return run != null && run.isBusy;
     }
 

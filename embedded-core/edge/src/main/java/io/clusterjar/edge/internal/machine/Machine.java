@@ -5,6 +5,9 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.internal.monitor.Impact;
+import io.clusterjar.edge.internal.monitor.JmxBeans;
+import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import java.util.ArrayList;
@@ -26,12 +29,20 @@ public final class Machine implements AutoCloseable {
     private final List<Server> nodes;
     private final Deque<AutoCloseable> subsystems = new ConcurrentLinkedDeque<>();
     private final Object closeLock = new Object();
+    private final boolean ownsDeployment;
+    private final Monitor monitor;
     private volatile boolean closed;
     private volatile @Nullable NodeSupervisor supervisor;
     private volatile @Nullable Thread shutdownHook;
 
     /** Creates a machine from running nodes of a shared deployment. {@link #close()} leaves the nodes running. */
     public Machine(MachineSettings settings, RedisDeployment handle, List<ClusterNode> nodeHandles) {
+        this(settings, handle, nodeHandles, false);
+    }
+
+    private Machine(
+            MachineSettings settings, RedisDeployment handle, List<ClusterNode> nodeHandles, boolean ownsDeployment) {
+        this.ownsDeployment = ownsDeployment;
         this.settings = settings;
         this.handle = handle;
         this.nodeHandles = List.copyOf(nodeHandles);
@@ -40,6 +51,16 @@ public final class Machine implements AutoCloseable {
             servers.add(Handles.server(node));
         }
         nodes = List.copyOf(servers);
+        monitor = closeLater(new Monitor(settings.name(), settings.listeners(), ownsDeployment));
+    }
+
+    /** Starts deriving events, health and meters from the nodes. */
+    public void startMonitoring() {
+        closeLater(monitor.watch(deployment(), nodes));
+        if (ownsDeployment) {
+            closeLater(
+                    JmxBeans.register(monitor, nodes.stream().map(Server::name).toList()));
+        }
     }
 
     /**
@@ -47,7 +68,7 @@ public final class Machine implements AutoCloseable {
      * #close()} closes the deployment last, and also runs when the JVM exits.
      */
     public static Machine owning(MachineSettings settings, RedisDeployment handle) {
-        Machine machine = new Machine(settings, handle, handle.nodes());
+        Machine machine = new Machine(settings, handle, handle.nodes(), true);
         machine.closeLater(handle);
         try {
             machine.supervisor = machine.closeLater(NodeSupervisor.start(machine));
@@ -90,6 +111,11 @@ public final class Machine implements AutoCloseable {
         return settings;
     }
 
+    /** Returns the events, health and meters. Only a machine that owns its deployment logs events and has MBeans. */
+    public Monitor monitor() {
+        return monitor;
+    }
+
     public Deployment deployment() {
         return Handles.deployment(handle);
     }
@@ -128,6 +154,7 @@ public final class Machine implements AutoCloseable {
     public void close() {
         synchronized (closeLock) {
             closed = true;
+            monitor.setCondition("closing", Impact.NOT_READY, name() + " is shutting down");
             ClusterjarException failure = null;
             for (AutoCloseable subsystem = subsystems.poll(); subsystem != null; subsystem = subsystems.poll()) {
                 try {

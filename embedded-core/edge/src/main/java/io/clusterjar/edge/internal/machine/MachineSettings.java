@@ -2,9 +2,11 @@ package io.clusterjar.edge.internal.machine;
 
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Storage;
+import io.clusterjar.edge.EdgeEvent;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +30,43 @@ public record MachineSettings(
         List<Map.Entry<String, String>> parameters,
         List<Path> configFiles,
         @Nullable Path aclFile,
-        @Nullable UpstreamSettings upstream) {
+        @Nullable UpstreamSettings upstream,
+        List<Consumer<EdgeEvent>> listeners) {
 
     public MachineSettings {
         parameters = List.copyOf(parameters);
         configFiles = List.copyOf(configFiles);
+        listeners = List.copyOf(listeners);
+    }
+
+    /** Creates settings without listeners. */
+    public MachineSettings(
+            String name,
+            Path directory,
+            Storage storage,
+            @Nullable String bind,
+            int port,
+            @Nullable String password,
+            @Nullable TlsFiles tls,
+            ServerVersion version,
+            List<Map.Entry<String, String>> parameters,
+            List<Path> configFiles,
+            @Nullable Path aclFile,
+            @Nullable UpstreamSettings upstream) {
+        this(
+                name,
+                directory,
+                storage,
+                bind,
+                port,
+                password,
+                tls,
+                version,
+                parameters,
+                configFiles,
+                aclFile,
+                upstream,
+                List.of());
     }
 
     /** Returns the name and the directory, without the credentials. */

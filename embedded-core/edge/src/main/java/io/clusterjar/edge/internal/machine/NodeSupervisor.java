@@ -1,11 +1,11 @@
 package io.clusterjar.edge.internal.machine;
 
 import io.clusterjar.NodeState;
+import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.runtime.Uninterruptibly;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -138,8 +138,7 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
             String cause = describe(e);
             each.cause = cause;
             if (!closed && !cause.equals(previous)) {
-                System.getLogger("io.clusterjar.edge")
-                        .log(Level.WARNING, machine.name() + ": " + each.node.name() + " cannot restart yet: " + cause);
+                machine.monitor().warn(EdgeEvent.Type.RESTART_FAILED, each.node.name(), "cannot restart yet: " + cause);
             }
         }
     }

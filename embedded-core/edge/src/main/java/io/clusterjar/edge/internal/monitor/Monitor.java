@@ -2,6 +2,8 @@ package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.EdgeHealth;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -10,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The events, health and meters of one machine. Subsystems publish to it.
  *
- * <p>Thread-safe. Only {@link #close} blocks, so the other methods can be called on an event loop.
+ * <p>Thread-safe. Only {@link #watch} and {@link #close} block, so the other methods can be called on an event loop.
  */
 public final class Monitor implements AutoCloseable {
     /** The time that {@link #close} gives each listener to process its remaining events. */
@@ -32,6 +36,9 @@ public final class Monitor implements AutoCloseable {
 
     private final Map<String, Problem> conditions = new ConcurrentSkipListMap<>();
     private final List<Meter> meters = new CopyOnWriteArrayList<>();
+    private final Queue<Runnable> closeActions = new ConcurrentLinkedQueue<>();
+    private volatile @Nullable NodeWatcher watcher;
+    private volatile boolean closed;
 
     /** Creates a monitor that logs its events. */
     public Monitor(String machine, List<Consumer<EdgeEvent>> listeners) {
@@ -60,6 +67,14 @@ public final class Monitor implements AutoCloseable {
         return machine;
     }
 
+    /** Starts deriving events, health and meters from the nodes. Close the result before the nodes stop. */
+    public AutoCloseable watch(Deployment deployment, List<Server> nodes) {
+        NodeWatcher started = new NodeWatcher(this, deployment, nodes);
+        watcher = started.start();
+        meters.addAll(started.meters());
+        return started::close;
+    }
+
     // ---- events
 
     /** Publishes an expected change. {@code node} is null if it concerns the whole machine. */
@@ -79,6 +94,13 @@ public final class Monitor implements AutoCloseable {
         }
     }
 
+    /** Delivers the suppressed events that the rate limit now allows. */
+    void deliverDueEvents() {
+        synchronized (limiter) {
+            limiter.deliverDue(System.nanoTime());
+        }
+    }
+
     // ---- health
 
     /** Adds a reason to the health, or replaces the one with the same key. */
@@ -93,7 +115,16 @@ public final class Monitor implements AutoCloseable {
 
     /** Returns the current health, without waiting for a node. */
     public EdgeHealth health() {
-        return new HealthReport(List.copyOf(conditions.values()), Optional.empty());
+        if (closed) {
+            return new HealthReport(List.of(new Problem(Impact.NOT_LIVE, machine + " is closed")), Optional.empty());
+        }
+        List<Problem> problems = new ArrayList<>(conditions.values());
+        NodeWatcher nodes = watcher;
+        if (nodes == null) {
+            return new HealthReport(problems, Optional.empty());
+        }
+        problems.addAll(nodes.problems());
+        return new HealthReport(problems, nodes.replicatedDataAge());
     }
 
     // ---- meters
@@ -108,12 +139,28 @@ public final class Monitor implements AutoCloseable {
         return List.copyOf(meters);
     }
 
+    /** Runs an action when the monitor closes, or immediately if it is closed. */
+    public void onClose(Runnable action) {
+        closeActions.add(action);
+        if (closed) {
+            runCloseActions();
+        }
+    }
+
+    private void runCloseActions() {
+        for (Runnable action = closeActions.poll(); action != null; action = closeActions.poll()) {
+            action.run();
+        }
+    }
+
     /** Delivers the remaining events and stops the threads. Idempotent. */
     @Override
     public void close() {
+        closed = true;
         synchronized (limiter) {
             limiter.deliverAll();
         }
         queues.forEach(queue -> queue.close(CLOSE_TIMEOUT));
+        runCloseActions();
     }
 }
