@@ -130,6 +130,16 @@ class EdgeClientTest {
         assertThat(Thread.interrupted()).isTrue();
     }
 
+    @Test
+    void shouldNotSendToOtherMachineWhenInterrupted() {
+        client.incr("a");
+        Thread.currentThread().interrupt();
+
+        assertThatThrownBy(() -> client.incr("a")).hasMessage("INCR was interrupted, and has changed nothing");
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(client.get("a")).isEqualTo("1");
+    }
+
     private void awaitBlocked(String key, int clients) {
         cluster.await().until(clients + " clients are blocked", () -> String.valueOf(
                         cluster.masterOf(key).execute("INFO", "clients"))

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The connections of one session, opened on demand, one per node. Used by one thread at a time. */
 final class Connections implements Transport<Target> {
     /** The least time for a reply. A write that is sent just before the deadline would otherwise be unconfirmed. */
-    private static final long MIN_REPLY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration MIN_REPLY_TIME = Duration.ofMillis(500);
     /** The time for the reply of {@code WAIT} to arrive after its own timeout. */
     private static final Duration WAIT_MARGIN = Duration.ofMillis(500);
     /** How long a silent node may still reply after it has lost the slot. After a handover, it replies {@code MOVED}. */
@@ -36,6 +36,8 @@ final class Connections implements Transport<Target> {
     private int slot;
     private long deadlineNs;
     private @Nullable CallOptions confirmation;
+    /** The whole limit until the first call, which therefore need not read the clock. */
+    private @Nullable Duration unspent;
 
     Connections(Launcher launcher, LocalNodes nodes, ClientHost host, Waits waits, KnownNodes known) {
         this.launcher = launcher;
@@ -51,8 +53,9 @@ final class Connections implements Transport<Target> {
      *
      * @param waitFor the acknowledgements to wait for after a successful reply, or null
      */
-    void begin(int commandSlot, long endNs, @Nullable CallOptions waitFor) {
+    void begin(int commandSlot, Duration limit, long endNs, @Nullable CallOptions waitFor) {
         slot = commandSlot;
+        unspent = limit;
         deadlineNs = endNs;
         confirmation = waitFor;
     }
@@ -81,6 +84,7 @@ final class Connections implements Transport<Target> {
 
     private Reply callLocal(Target.Local target, byte[][] command, @Nullable CallOptions waitFor) throws IOException {
         if (!target.isRunning()) {
+            unspent = null;
             throw new NotSentException(target + " is not running", null);
         }
         Duration limit = replyLimit();
@@ -99,6 +103,10 @@ final class Connections implements Transport<Target> {
     }
 
     private Reply callRemote(Target.Remote target, byte[][] command, @Nullable CallOptions waitFor) throws IOException {
+        unspent = null;
+        if (Thread.currentThread().isInterrupted()) { // it could send, but not wait for the reply
+            throw new NotSentException("the thread is interrupted", null);
+        }
         RemoteConnection connection = connectionTo(target);
         Duration limit = replyLimit();
         Reply reply;
@@ -134,7 +142,9 @@ final class Connections implements Transport<Target> {
     }
 
     private Duration replyLimit() {
-        return Duration.ofNanos(Math.max(MIN_REPLY_NS, deadlineNs - waits.nowNs()));
+        Duration left = unspent != null ? unspent : Duration.ofNanos(deadlineNs - waits.nowNs());
+        unspent = null;
+        return left.compareTo(MIN_REPLY_TIME) < 0 ? MIN_REPLY_TIME : left;
     }
 
     private RemoteConnection connectionTo(Target.Remote target) throws NotSentException {

@@ -11,6 +11,7 @@ import io.clusterjar.internal.client.SlotMap;
 import io.clusterjar.internal.client.Transport.NotSentException;
 import io.clusterjar.internal.launch.RequestClassifier;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -31,15 +32,15 @@ final class Session {
     private static final List<String> TRANSIENT_ERRORS = List.of(
             "MOVED ", "ASK ", "TRYAGAIN ", "CLUSTERDOWN ", "LOADING ", "NOREPLICAS ", "UNBLOCKED force unblock");
 
-    private final SessionPool pool;
+    private final Runnable checkOpen;
     private final LocalNodes nodes;
     private final Waits waits;
     private final RequestClassifier classifier;
     private final Connections connections;
     private final RoutingClient<Target> router;
 
-    Session(SessionPool pool, LocalNodes nodes, Waits waits, RequestClassifier classifier, Connections connections) {
-        this.pool = pool;
+    Session(Runnable checkOpen, LocalNodes nodes, Waits waits, RequestClassifier classifier, Connections connections) {
+        this.checkOpen = checkOpen;
         this.nodes = nodes;
         this.waits = waits;
         this.classifier = classifier;
@@ -47,11 +48,12 @@ final class Session {
         this.router = new RoutingClient<>(POLICY, connections);
     }
 
-    /** Implements {@link SessionPool#execute}. */
-    RespValue execute(byte[][] command, CallOptions options, long deadlineNs) throws IOException, InterruptedException {
+    /** Implements {@link SessionPool#execute}, within {@code limit} of the timeout. */
+    RespValue execute(byte[][] command, CallOptions options, Duration limit) throws IOException, InterruptedException {
         requireSupported(command);
         int slot = classifier.slotOf(command);
-        connections.begin(slot, deadlineNs, options.waits() && classifier.mayWrite() ? options : null);
+        long deadlineNs = waits.nowNs() + limit.toNanos();
+        connections.begin(slot, limit, deadlineNs, options.waits() && classifier.mayWrite() ? options : null);
         long delayNs = FIRST_DELAY_NS;
         for (int attempt = 0; ; attempt++) {
             String problem;
@@ -71,7 +73,7 @@ final class Session {
                 cause = e;
             }
             waits.sleep(Math.max(1, Math.min(delayNs, deadlineNs - waits.nowNs())));
-            pool.checkOpen();
+            checkOpen.run();
             if (waits.nowNs() - deadlineNs >= 0) {
                 throw new ClusterjarException(
                         "Timed out after " + Durations.format(options.timeout()) + " retrying " + name(command)

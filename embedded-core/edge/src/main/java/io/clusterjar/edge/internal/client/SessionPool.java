@@ -21,7 +21,7 @@ public final class SessionPool implements AutoCloseable {
     /** The number of commands that run at once. */
     static final int MAX_SESSIONS = 256;
     /** How long {@link #close} waits for the commands in progress. */
-    private static final long DRAIN_MS = 2000;
+    private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final String machine;
     private final Launcher launcher;
@@ -30,7 +30,11 @@ public final class SessionPool implements AutoCloseable {
     private final Waits waits;
     private final List<CommandSpec> commands;
     private final KnownNodes known = new KnownNodes();
-    private final Semaphore permits = new Semaphore(MAX_SESSIONS);
+    /** The session of a caller that is alone. It bypasses {@link #idle}, which costs a tenth of a local read. */
+    private final Session first;
+
+    private final Semaphore firstPermit = new Semaphore(1);
+    private final Semaphore otherPermits = new Semaphore(MAX_SESSIONS - 1);
     /** Guarded by itself. The most recently used session is first. */
     private final Deque<Session> idle = new ArrayDeque<>();
 
@@ -44,6 +48,7 @@ public final class SessionPool implements AutoCloseable {
         host = new ClientHost(launcher.runtime(), nodes.first().node());
         waits = new Waits(launcher.runtime());
         commands = launcher.query(() -> nodes.first().node().commandServer().commands());
+        first = newSession();
     }
 
     /**
@@ -53,44 +58,56 @@ public final class SessionPool implements AutoCloseable {
      * @throws ClusterjarException if the command has changed nothing
      */
     public RespValue execute(byte[][] command, CallOptions options) throws IOException {
-        long timeoutNs = options.timeout().toNanos();
-        long deadlineNs = waits.nowNs() + timeoutNs;
         try {
-            checkOpen();
-            if (!waits.acquire(permits, timeoutNs)) {
-                throw new ClusterjarException(
-                        "Timed out after " + Durations.format(options.timeout()) + " before sending "
-                                + Session.name(command) + ", because " + MAX_SESSIONS + " commands are in progress");
-            }
-            try {
-                return executeInSession(command, options, deadlineNs);
-            } finally {
-                permits.release();
-            }
+            return firstPermit.tryAcquire() ? executeInFirst(command, options) : executeInOther(command, options);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterjarException(Session.name(command) + " was interrupted, and has changed nothing", e);
         }
     }
 
-    private RespValue executeInSession(byte[][] command, CallOptions options, long deadlineNs)
-            throws IOException, InterruptedException {
-        checkOpen();
-        Session session = takeIdle();
-        if (session == null) {
-            Connections connections = new Connections(launcher, nodes, host, waits, known);
-            session = new Session(this, nodes, waits, new RequestClassifier(commands), connections);
-        }
+    private RespValue executeInFirst(byte[][] command, CallOptions options) throws IOException, InterruptedException {
         try {
-            return session.execute(command, options, deadlineNs);
+            checkOpen();
+            return first.execute(command, options, options.timeout());
         } finally {
-            synchronized (idle) {
-                idle.push(session);
-            }
+            firstPermit.release();
             if (closed) {
                 closeIdle();
             }
         }
+    }
+
+    private RespValue executeInOther(byte[][] command, CallOptions options) throws IOException, InterruptedException {
+        checkOpen();
+        long startNs = waits.nowNs();
+        if (!waits.acquire(otherPermits, options.timeout().toNanos())) {
+            throw new ClusterjarException("Timed out after " + Durations.format(options.timeout()) + " before sending "
+                    + Session.name(command) + ", because " + MAX_SESSIONS + " commands are in progress");
+        }
+        Session session = takeIdle();
+        try {
+            checkOpen();
+            if (session == null) {
+                session = newSession();
+            }
+            return session.execute(command, options, options.timeout().minusNanos(waits.nowNs() - startNs));
+        } finally {
+            if (session != null) {
+                synchronized (idle) {
+                    idle.push(session);
+                }
+            }
+            otherPermits.release();
+            if (closed) {
+                closeIdle();
+            }
+        }
+    }
+
+    private Session newSession() {
+        Connections connections = new Connections(launcher, nodes, host, waits, known);
+        return new Session(this::checkOpen, nodes, waits, new RequestClassifier(commands), connections);
     }
 
     private @Nullable Session takeIdle() {
@@ -100,12 +117,15 @@ public final class SessionPool implements AutoCloseable {
     }
 
     private void closeIdle() {
+        if (firstPermit.tryAcquire()) { // never released, because the pool is closed
+            first.close();
+        }
         for (Session session = takeIdle(); session != null; session = takeIdle()) {
             session.close();
         }
     }
 
-    void checkOpen() {
+    private void checkOpen() {
         if (closed || launcher.isClosed()) {
             throw new DeploymentClosedException(machine + " is closed");
         }
@@ -118,14 +138,22 @@ public final class SessionPool implements AutoCloseable {
             return;
         }
         closed = true;
+        if (launcher.runtime().canBlock()) {
+            long endNs = waits.nowNs() + DRAIN_NS;
+            awaitReturn(firstPermit, 1, endNs);
+            awaitReturn(otherPermits, MAX_SESSIONS - 1, endNs);
+        }
+        host.close();
+        closeIdle();
+    }
+
+    private void awaitReturn(Semaphore permits, int count, long endNs) {
         try {
-            if (launcher.runtime().canBlock() && permits.tryAcquire(MAX_SESSIONS, DRAIN_MS, TimeUnit.MILLISECONDS)) {
-                permits.release(MAX_SESSIONS);
+            if (permits.tryAcquire(count, endNs - waits.nowNs(), TimeUnit.NANOSECONDS)) {
+                permits.release(count);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        host.close();
-        closeIdle();
     }
 }
