@@ -3,8 +3,11 @@ package io.clusterjar.edge;
 import io.clusterjar.edge.internal.backup.Backup;
 import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.machine.Machine;
+import io.clusterjar.edge.internal.outbox.OutboxService;
+import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An embedded Redis with production defaults, on one machine. Thread-safe.
@@ -20,13 +23,15 @@ import java.util.Objects;
 public final class EdgeRedis implements AutoCloseable {
     private final Machine machine;
     private final EdgeClient client;
+    private final @Nullable Outbox outbox;
 
     /** Starts the subsystems. If one fails, it closes the machine. */
-    EdgeRedis(Machine machine) {
+    EdgeRedis(Machine machine, @Nullable OutboxSettings outboxSettings) {
         this.machine = machine;
         try {
             machine.startMonitoring();
             client = new EdgeClient(machine.closeLater(new SessionPool(machine.name(), machine.nodes())));
+            outbox = outboxSettings == null ? null : new Outbox(OutboxService.start(machine, outboxSettings));
         } catch (RuntimeException | Error e) {
             machine.closeAfter(e);
             throw e;
@@ -77,6 +82,18 @@ public final class EdgeRedis implements AutoCloseable {
      */
     public EdgeHealth health() {
         return machine.monitor().health();
+    }
+
+    /**
+     * Returns the outbox.
+     *
+     * @throws IllegalStateException if {@link EdgeRedisBuilder#outbox} was not called
+     */
+    public Outbox outbox() {
+        if (outbox == null) {
+            throw new IllegalStateException(machine.name() + " has no outbox. Call outbox(..) on the builder");
+        }
+        return outbox;
     }
 
     Machine machine() {

@@ -8,6 +8,8 @@ import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.edge.internal.machine.TlsFiles;
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
+import io.clusterjar.edge.internal.outbox.OutboxOptions;
+import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ public final class EdgeRedisBuilder {
     private final List<Map.Entry<String, String>> parameters = new ArrayList<>();
     private final List<Path> configFiles = new ArrayList<>();
     private final List<Consumer<EdgeEvent>> listeners = new ArrayList<>();
+    private final OutboxOptions outbox = new OutboxOptions();
     private String name = "edge";
     private Storage storage;
     private @Nullable String bind;
@@ -191,6 +194,43 @@ public final class EdgeRedisBuilder {
         return this;
     }
 
+    /**
+     * Adds an {@link Outbox} that delivers to a stream on a central server.
+     *
+     * @param central a master, or any node of a cluster
+     * @param stream the key of the stream. Several machines may share one.
+     */
+    public EdgeRedisBuilder outbox(Upstream central, String stream) {
+        outbox.target(Objects.requireNonNull(central, "central").settings(), Objects.requireNonNull(stream, "stream"));
+        return this;
+    }
+
+    /**
+     * Limits the undelivered events. At either limit, {@link Outbox#add} throws {@link OutboxFullException}. The
+     * defaults are 1,000,000 events and 64 MiB.
+     *
+     * @param bytes the total length of the field names and values
+     */
+    public EdgeRedisBuilder outboxLimit(long events, long bytes) {
+        outbox.limit(events, bytes);
+        return this;
+    }
+
+    /** Keeps events in the outbox until this many central replicas have them. The default is 0. */
+    public EdgeRedisBuilder outboxWaitForReplicas(int replicas) {
+        outbox.waitForReplicas(replicas);
+        return this;
+    }
+
+    /**
+     * Keeps events in the outbox until the central master, and the {@linkplain #outboxWaitForReplicas replicas}, have
+     * fsynced them. They need the AOF and Redis 7.2 or later. The default is false.
+     */
+    public EdgeRedisBuilder outboxWaitForFsync(boolean enabled) {
+        outbox.waitForFsync(enabled);
+        return this;
+    }
+
     MachineSettings settings() {
         return new MachineSettings(
                 name,
@@ -215,6 +255,7 @@ public final class EdgeRedisBuilder {
      * @throws io.clusterjar.StartFailedException if the directory or the port is in use, or the data cannot be loaded
      */
     public EdgeRedis start() {
-        return new EdgeRedis(MachineLauncher.start(settings(), this::runRestore));
+        OutboxSettings outboxSettings = outbox.settings();
+        return new EdgeRedis(MachineLauncher.start(settings(), this::runRestore), outboxSettings);
     }
 }

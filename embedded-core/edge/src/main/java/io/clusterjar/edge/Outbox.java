@@ -1,0 +1,101 @@
+package io.clusterjar.edge;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.edge.internal.outbox.OutboxService;
+import io.clusterjar.engine.util.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * A durable queue of events for a stream on a central server. A background thread delivers them once and in order,
+ * and deletes an event only after the central server has confirmed it. Thread-safe.
+ *
+ * <pre>{@code
+ * try (EdgeRedis edge = EdgeRedis.builder(Path.of("data")).outbox(central, "events:shop-1").start()) {
+ *     edge.outbox().add(Map.of("item", "tea", "cents", "250"));
+ * }
+ * }</pre>
+ *
+ * <p>The events are stored in the subdirectory {@code outbox}, apart from the machine's data. An event is therefore
+ * not atomic with a write to that data, and is not part of a backup. The central server assigns the stream IDs, so add
+ * a field if you need the time of an event.
+ *
+ * <p>Each start has a random sender ID. The central server records each sender's progress in the hash
+ * <code>{STREAM}:outbox</code>, or {@code STREAM:outbox} if the name has a hash tag, atomically with the events. The
+ * hash keeps the 10,000 most recent senders. This has the following limits:
+ *
+ * <ul>
+ *   <li>If the hash is deleted or evicted, or the stream's name or server changes, the outbox reports a loss, and a
+ *       batch whose reply was lost arrives twice.
+ *   <li>A loss on the central server is detected with the next event. Only events of the sender that delivered last
+ *       are counted.
+ *   <li>A virtual machine that resumes from a snapshot of its memory keeps its sender ID. The outbox detects that at
+ *       its next delivery, logs a warning and sends all queued events, so those in the snapshot can arrive twice. If it
+ *       is restarted before that delivery, and its clock was behind, events added since the snapshot can be skipped.
+ *       Images of the disk alone are safe.
+ * </ul>
+ *
+ * @since 0.2.0
+ */
+public final class Outbox {
+    private final OutboxService service;
+
+    Outbox(OutboxService service) {
+        this.service = service;
+    }
+
+    /**
+     * Queues an event. It is fsynced when this method returns. It never waits for the central server.
+     *
+     * @param event 1 to 1,000 fields, with at most 256 KiB of names and values in UTF-8
+     * @throws IllegalArgumentException if the event is empty or too large
+     * @throws OutboxFullException if the outbox has reached its {@linkplain EdgeRedisBuilder#outboxLimit limit}
+     * @throws ClusterjarException if the outbox is closed or its disk has failed. It recovers when the disk does.
+     *     After a failed fsync, or an interrupt during the call, the event may still be delivered.
+     */
+    public void add(Map<String, String> event) {
+        service.add(fields(event, Bytes::utf8));
+    }
+
+    /** Like {@link #add}, for binary values. */
+    public void addBytes(Map<String, byte[]> event) {
+        service.add(fields(event, Function.identity()));
+    }
+
+    private static <V> List<byte[]> fields(Map<String, V> event, Function<V, byte[]> encoder) {
+        List<byte[]> fields = new ArrayList<>();
+        Objects.requireNonNull(event, "event").forEach((name, value) -> {
+            fields.add(Bytes.utf8(Objects.requireNonNull(name, "event has a null field name")));
+            fields.add(encoder.apply(Objects.requireNonNull(value, () -> "field " + name + " of the event is null")));
+        });
+        return fields;
+    }
+
+    /** Returns the number of events that wait for delivery. It does not block. */
+    public long pending() {
+        return service.pending();
+    }
+
+    /** Returns the number of delivered events that the central server was found to have lost, since this start. */
+    public long lost() {
+        return service.lost();
+    }
+
+    /**
+     * Waits until the events that were added before this call have been delivered. {@link EdgeRedis#close()} does not
+     * wait: the next start delivers what is left.
+     *
+     * @return false if the timeout elapsed or the outbox was closed first
+     */
+    public boolean awaitDelivery(Duration timeout) throws InterruptedException {
+        return service.awaitDelivery(Objects.requireNonNull(timeout, "timeout"));
+    }
+
+    OutboxService service() {
+        return service;
+    }
+}

@@ -1,0 +1,16 @@
+package io.clusterjar.edge.internal.outbox;
+
+import java.util.List;
+
+/**
+ * The oldest queued events, all of one sender.
+ *
+ * @param isCurrent whether the sender is this start of the outbox
+ * @param events at least one
+ * @param lastSender the sender that delivered last, or an empty string
+ * @param lastCursor the cursor that the central server confirmed for that sender
+ */
+record Batch(String sender, boolean isCurrent, List<Event> events, String lastSender, Cursor lastCursor) {
+    /** The prefix of the sender of events that were in the local stream before an outbox first opened it. */
+    static final String ADOPTED = "adopted-";
+}

@@ -1,0 +1,167 @@
+package io.clusterjar.edge.internal.outbox;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.Route;
+import io.clusterjar.internal.client.RoutingClient;
+import java.io.IOException;
+import java.util.List;
+
+/** The stream on the central server, which is a standalone master or a cluster. Used by the forwarder thread. */
+final class CentralStream {
+    /** The number of senders whose cursors are kept per stream. The least recently used one is deleted first. */
+    static final int MAX_SENDERS = 10_000;
+
+    private static final String WAIT_MS = "2000";
+    private static final Route.Policy POLICY = new Route.Policy(16, 0, false);
+
+    /**
+     * Appends events if the sender's cursor is the expected one, and returns the resulting cursor. The arguments are
+     * the sender, the expected cursor, whether to skip adopted events, and then for each event the cursor after it,
+     * its local ID, the number of its words, and the words.
+     *
+     * <p>Redis does not roll a failed script back. The script therefore starts with a write to the hash, which fails
+     * if a later one would, and saves the cursor after a failed XADD. That write also makes a following WAIT cover a
+     * batch that arrived on an earlier connection.
+     *
+     * <p>An adopted event may have been sent under its local ID by the program that queued it.
+     */
+    private static final String APPEND = """
+            local stream, cursors, sender = KEYS[1], KEYS[2], ARGV[1]
+            local call = (tonumber(redis.call('HGET', cursors, 'calls')) or 0) + 1
+            redis.call('HSET', cursors, 'calls', call)
+            local entry = redis.call('HGET', cursors, sender)
+            local cursor = entry and string.match(entry, '^%d+ (.*)') or ''
+            if cursor ~= ARGV[2] then return cursor end
+            local function exists(id, first, count)
+              local found = redis.call('XRANGE', stream, id, id)[1]
+              if not found or #found[2] ~= count then return false end
+              for i = 1, count do
+                if found[2][i] ~= ARGV[first + i - 1] then return false end
+              end
+              return true
+            end
+            local ok, failure = pcall(function()
+              local skipping, at = ARGV[3] == '1', 4
+              while at <= #ARGV do
+                local first, count = at + 3, tonumber(ARGV[at + 2])
+                skipping = skipping and exists(ARGV[at + 1], first, count)
+                if not skipping then redis.call('XADD', stream, '*', unpack(ARGV, first, first + count - 1)) end
+                cursor, at = ARGV[at], first + count
+              end
+            end)
+            if cursor ~= ARGV[2] then
+              redis.call('HSET', cursors, sender, call .. ' ' .. cursor)
+              if not entry and redis.call('HLEN', cursors) - 1 > MAX_SENDERS then
+                local all, oldest, oldestCall = redis.call('HGETALL', cursors), nil, call
+                for i = 1, #all, 2 do
+                  local used = tonumber(string.match(all[i + 1], '^(%d+) ') or call)
+                  if used < oldestCall then oldest, oldestCall = all[i], used end
+                end
+                if oldest then redis.call('HDEL', cursors, oldest) end
+              end
+            end
+            if ok then return cursor end
+            return redis.error_reply(type(failure) == 'table' and failure.err or tostring(failure))
+            """.replace("MAX_SENDERS", Integer.toString(MAX_SENDERS));
+
+    /** Thrown if the central server is reachable, but rejects or does not confirm a batch. */
+    static final class RejectedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        RejectedException(String message) {
+            super(message);
+        }
+    }
+
+    private final OutboxSettings settings;
+    private final String cursorsKey;
+    private final CentralConnections connections;
+    private final RoutingClient<Address> client;
+    private Address node;
+    private boolean knowsTopology;
+
+    CentralStream(OutboxSettings settings) {
+        this.settings = settings;
+        cursorsKey = OutboxSettings.cursorsKey(settings.stream());
+        connections = new CentralConnections(settings.central());
+        client = new RoutingClient<>(POLICY, connections);
+        node = connections.seeds().get(0);
+    }
+
+    /** Appends events if the sender's cursor is {@code expected}. Returns its cursor after the call in any case. */
+    Cursor append(String sender, Cursor expected, List<Event> events) throws IOException {
+        String adopted = sender.startsWith(Batch.ADOPTED) ? "1" : "0";
+        List<byte[]> command =
+                EventQueue.words("EVAL", APPEND, "2", settings.stream(), cursorsKey, sender, expected.text(), adopted);
+        Cursor cursor = expected;
+        for (Event event : events) {
+            cursor = cursor.after(event);
+            command.addAll(EventQueue.words(
+                    cursor.text(), event.id(), Integer.toString(event.fields().size())));
+            command.addAll(event.fields());
+        }
+        connections.recheck();
+        if (!knowsTopology) {
+            learnTopology();
+        }
+        Route<Address> route = client.route(settings.slot(), node);
+        Reply reply = client.execute(route, command.toArray(byte[][]::new));
+        knowsTopology = route.redirects().isEmpty();
+        node = route.owner();
+        Cursor stored = Cursor.parse(accepted(reply).text());
+        awaitDurability(route.node());
+        connections.closeAllBut(node);
+        return stored;
+    }
+
+    /** Learns the other nodes of a cluster, so that delivery continues if this one fails. */
+    private void learnTopology() throws IOException {
+        Route<Address> route = client.route(settings.slot(), node);
+        Reply slots = client.execute(route, Bytes.utf8("CLUSTER"), Bytes.utf8("SLOTS"));
+        node = route.node();
+        connections.learn(slots, node);
+    }
+
+    private void awaitDurability(Address master) throws IOException {
+        String replicas = Integer.toString(settings.replicas());
+        if (settings.fsync()) {
+            Reply counts = call(master, "WAITAOF", "1", replicas, WAIT_MS);
+            if (number(counts.at(0)) < 1 || number(counts.at(1)) < settings.replicas()) {
+                throw new RejectedException("the batch was not fsynced by the master and " + replicas + " replicas");
+            }
+        } else if (settings.replicas() > 0 && number(call(master, "WAIT", replicas, WAIT_MS)) < settings.replicas()) {
+            throw new RejectedException("fewer than " + replicas + " replicas acknowledged the batch");
+        }
+    }
+
+    private Reply call(Address master, String... command) throws IOException {
+        return accepted(
+                connections.call(master, false, EventQueue.words(command).toArray(byte[][]::new)));
+    }
+
+    private static Reply accepted(Reply reply) throws RejectedException {
+        if (reply.isError()) {
+            throw new RejectedException(reply.readableText());
+        }
+        return reply;
+    }
+
+    private static long number(Reply reply) {
+        return reply.type() == Reply.Type.INTEGER ? Long.parseLong(reply.text()) : 0;
+    }
+
+    /** Closes the connections. The next call resolves the host name again, and starts at another node of a cluster. */
+    void disconnect() {
+        connections.close();
+        List<Address> seeds = connections.seeds();
+        node = seeds.get((seeds.indexOf(node) + 1) % seeds.size());
+        knowsTopology = false;
+    }
+
+    /** Makes the current call and all later ones fail. Thread-safe. */
+    void abort() {
+        connections.abort();
+    }
+}

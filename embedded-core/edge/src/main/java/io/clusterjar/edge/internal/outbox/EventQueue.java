@@ -1,0 +1,309 @@
+package io.clusterjar.edge.internal.outbox;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.LocalClient;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.edge.OutboxFullException;
+import io.clusterjar.engine.util.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * The undelivered events, on a node with {@code appendfsync always}. Thread-safe: one lock guards all state.
+ *
+ * <pre>
+ * events          stream  the events
+ * outbox:state    hash    sender: the current sender; last-sender, last-cursor: the last confirmed delivery
+ * outbox:senders  list    "LAST-ID SENDER" of each earlier sender that still has events, oldest first
+ * </pre>
+ */
+final class EventQueue implements AutoCloseable {
+    static final int MAX_BATCH_EVENTS = 500;
+    /** A batch ends with the event that reaches this size. */
+    static final int MAX_BATCH_BYTES = 256 * 1024;
+
+    private static final String EVENTS = "events";
+    private static final String STATE = "outbox:state";
+    private static final String SENDERS = "outbox:senders";
+    private static final int PAGE_EVENTS = 50;
+
+    /** XDEL comes first, because a script that has written may go on writing when memory is short. */
+    private static final String REMOVE = """
+            redis.call('XDEL', KEYS[1], '0-0', unpack(ARGV, 4))
+            redis.call('HSET', KEYS[2], 'last-sender', ARGV[1], 'last-cursor', ARGV[2])
+            redis.call('LTRIM', KEYS[3], ARGV[3], -1)
+            """;
+
+    private final ClusterNode node;
+    private final OutboxSettings settings;
+    /** Fair, so that busy writers do not starve the forwarder. */
+    private final ReentrantLock lock = new ReentrantLock(true);
+
+    private final Condition removal = lock.newCondition();
+    private LocalClient client;
+    private String sender = newSender();
+    /** Set after a failed request, whose effect is unknown. The next call counts the events again. */
+    private boolean stale;
+
+    private boolean closed;
+    private long lengthBytes;
+    private long removed;
+    private volatile long size;
+
+    /** Opens the queue as a new sender. */
+    EventQueue(ClusterNode node, OutboxSettings settings) {
+        this.node = node;
+        this.settings = settings;
+        client = node.client();
+        String lastId = count();
+        String previous = (String) client.execute("HGET", STATE, "sender");
+        String lastEnded = (String) client.execute("LINDEX", SENDERS, "-1");
+        if (size > 0 && (lastEnded == null || Event.compareIds(lastId, lastIdOf(lastEnded)) > 0)) {
+            client.execute(
+                    "RPUSH", SENDERS, lastId + " " + (previous != null ? previous : Batch.ADOPTED + newSender()));
+        }
+        client.execute("HSET", STATE, "sender", sender);
+    }
+
+    private static String newSender() {
+        return UUID.randomUUID().toString();
+    }
+
+    private static String lastIdOf(String endedSender) {
+        return endedSender.substring(0, endedSender.indexOf(' '));
+    }
+
+    /** Measures the queue, and returns its last ID. */
+    private String count() {
+        long events = 0;
+        long bytes = 0;
+        String lastId = "0-0";
+        for (List<Event> page = page(lastId, "+"); !page.isEmpty(); page = page(lastId, "+")) {
+            for (Event event : page) {
+                events++;
+                bytes += event.lengthBytes();
+                lastId = event.id();
+            }
+        }
+        size = events;
+        lengthBytes = bytes;
+        return lastId;
+    }
+
+    private List<Event> page(String afterId, String lastId) {
+        Object reply = client.executeBytes(
+                words("XRANGE", EVENTS, "(" + afterId, lastId, "COUNT", Integer.toString(PAGE_EVENTS))
+                        .toArray(byte[][]::new));
+        List<Event> events = new ArrayList<>();
+        for (Object entry : (List<?>) Objects.requireNonNull(reply)) {
+            List<?> parts = (List<?>) entry;
+            List<byte[]> fields =
+                    ((List<?>) parts.get(1)).stream().map(byte[].class::cast).toList();
+            events.add(new Event(Bytes.text((byte[]) parts.get(0)), fields));
+        }
+        return events;
+    }
+
+    static List<byte[]> words(String... words) {
+        List<byte[]> bytes = new ArrayList<>();
+        for (String word : words) {
+            bytes.add(Bytes.utf8(word));
+        }
+        return bytes;
+    }
+
+    /** Returns the number of events. It does not block. */
+    long size() {
+        return size;
+    }
+
+    /** Appends an event, and returns when it is on disk. */
+    void add(List<byte[]> fields) {
+        long eventBytes = Event.lengthBytes(fields);
+        List<byte[]> command = words("XADD", EVENTS, "*");
+        command.addAll(fields);
+        locked(() -> {
+            if (size >= settings.maxEvents() || eventBytes > settings.maxBytes() - lengthBytes) {
+                throw full("Its limit is " + settings.maxEvents() + " events and " + settings.maxBytes()
+                        + " bytes. Restore the link to " + settings.central() + ", or raise outboxLimit(..)");
+            }
+            try {
+                client.executeBytes(command.toArray(byte[][]::new));
+            } catch (RedisErrorException e) {
+                throw e.code().equals("OOM") ? full("The heap is nearly exhausted. Raise -Xmx") : e;
+            }
+            lengthBytes += eventBytes;
+            return setSize(size + 1);
+        });
+    }
+
+    private long setSize(long events) {
+        size = events;
+        return events;
+    }
+
+    private OutboxFullException full(String advice) {
+        return new OutboxFullException("The outbox for " + settings.stream() + " is full with " + size + " events and "
+                + lengthBytes + " bytes. " + advice);
+    }
+
+    /** Returns the oldest events, or none. Until they are removed, each call returns at least the same events. */
+    Optional<Batch> nextBatch() {
+        return locked(() -> {
+            if (setSize(length()) == 0) {
+                return Optional.empty();
+            }
+            String ended = (String) client.execute("LINDEX", SENDERS, "0");
+            List<Event> events = oldest(ended == null ? "+" : lastIdOf(ended));
+            while (ended != null && events.isEmpty()) { // a client of the node has deleted the events
+                client.execute("LPOP", SENDERS);
+                ended = (String) client.execute("LINDEX", SENDERS, "0");
+                events = oldest(ended == null ? "+" : lastIdOf(ended));
+            }
+            String owner = ended == null ? sender : ended.substring(ended.indexOf(' ') + 1);
+            return events.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Batch(
+                            owner, ended == null, events, state("last-sender"), Cursor.parse(state("last-cursor"))));
+        });
+    }
+
+    private long length() {
+        return (Long) Objects.requireNonNull(client.execute("XLEN", EVENTS));
+    }
+
+    private String state(String field) {
+        return Objects.toString(client.execute("HGET", STATE, field), "");
+    }
+
+    private List<Event> oldest(String lastId) {
+        List<Event> events = new ArrayList<>();
+        long bytes = 0;
+        List<Event> page = page("0-0", lastId);
+        while (true) {
+            for (Event event : page) {
+                events.add(event);
+                bytes += event.lengthBytes();
+                if (events.size() == MAX_BATCH_EVENTS || bytes >= MAX_BATCH_BYTES) {
+                    return events;
+                }
+            }
+            if (page.size() < PAGE_EVENTS) {
+                return events;
+            }
+            page = page(page.get(PAGE_EVENTS - 1).id(), lastId);
+        }
+    }
+
+    /** Deletes the first {@code count} events of a batch, and records the central cursor of its sender. */
+    void remove(Batch batch, int count, Cursor cursor) {
+        List<Event> events = batch.events().subList(0, count);
+        locked(() -> {
+            String ended = (String) client.execute("LINDEX", SENDERS, "0");
+            boolean endsSender = ended != null
+                    && count > 0
+                    && lastIdOf(ended).equals(events.get(count - 1).id());
+            List<byte[]> command = words(
+                    "EVAL", REMOVE, "3", EVENTS, STATE, SENDERS, batch.sender(), cursor.text(), endsSender ? "1" : "0");
+            events.forEach(event -> command.add(Bytes.utf8(event.id())));
+            client.executeBytes(command.toArray(byte[][]::new));
+            for (Event event : events) {
+                lengthBytes = Math.max(0, lengthBytes - event.lengthBytes());
+            }
+            removed += count;
+            removal.signalAll();
+            return setSize(length());
+        });
+    }
+
+    /** Moves the remaining events of a batch's sender to a new sender, so that all of them are sent. */
+    void replaceSender(Batch batch) {
+        String replacement = newSender();
+        locked(() -> {
+            if (batch.isCurrent()) {
+                client.execute("HSET", STATE, "sender", replacement);
+                sender = replacement;
+            } else {
+                String ended = (String) Objects.requireNonNull(client.execute("LINDEX", SENDERS, "0"));
+                client.execute("LSET", SENDERS, "0", lastIdOf(ended) + " " + replacement);
+            }
+            return replacement;
+        });
+    }
+
+    /** Waits until the events that are queued now have been removed. Returns false after a timeout or a close. */
+    boolean awaitRemoval(Duration timeout) throws InterruptedException {
+        long leftNs = TimeUnit.NANOSECONDS.convert(timeout);
+        lock.lockInterruptibly();
+        try {
+            long target = removed + size;
+            while (removed < target && size > 0) {
+                if (closed || leftNs <= 0) {
+                    return false;
+                }
+                leftNs = removal.awaitNanos(leftNs);
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private <T> T locked(Supplier<T> action) {
+        lock.lock();
+        try {
+            if (closed) {
+                throw new ClusterjarException("The outbox for " + settings.stream() + " is closed");
+            }
+            return runOrMarkStale(action);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private <T> T runOrMarkStale(Supplier<T> action) {
+        try {
+            if (stale) {
+                recover();
+            }
+            return action.get();
+        } catch (OutboxFullException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            stale = true;
+            throw new ClusterjarException(
+                    "The storage of the outbox for " + settings.stream() + " failed: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reconnects and reads what the disk holds. The node stops when its disk is full, and its supervisor restarts it. */
+    private void recover() {
+        client.close();
+        client = node.client();
+        count();
+        sender = state("sender").isEmpty() ? sender : state("sender");
+        stale = false;
+        removal.signalAll();
+    }
+
+    @Override
+    public void close() {
+        lock.lock();
+        try {
+            closed = true;
+            removal.signalAll();
+            client.close();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
