@@ -68,6 +68,7 @@ public final class Benchmarks {
                     case JVM -> new ScenarioSections(jvms, options.sizes()).writeInProcess(report);
                     case VIRTUAL -> new ScenarioSections(jvms, options.sizes()).writeVirtualTime(report);
                     case CHRONICLE -> new ScenarioSections(jvms, options.sizes()).writeChronicle(report);
+                    case EDGE -> new EdgeSection(jvms, options.sizes()).write(report);
                 }
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
                 progress.println("Section " + section.id() + " took " + seconds + " s");

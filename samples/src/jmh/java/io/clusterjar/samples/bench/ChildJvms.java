@@ -100,6 +100,11 @@ final class ChildJvms implements AutoCloseable {
         return List.copyOf(builds);
     }
 
+    /** Creates an empty directory, which {@link #close} deletes. */
+    Path newDirectory() throws IOException {
+        return Files.createTempDirectory(directory, "data");
+    }
+
     /** Returns the command line that runs a class, with the given JVM flags. */
     List<String> command(List<Path> classPath, List<String> flags, Class<?> main, Object... args) {
         List<String> command = new ArrayList<>();

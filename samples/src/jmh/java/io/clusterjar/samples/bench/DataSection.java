@@ -98,14 +98,18 @@ final class DataSection {
         server.configSet("aof-use-rdb-preamble", "no");
         time("Rewriting the AOF, without an RDB preamble", () -> {
             server.configSet("appendonly", "yes");
-            await(() -> {
-                String info = server.info("persistence");
-                return info.contains("aof_rewrite_in_progress:0") && info.contains("aof_rewrite_scheduled:0");
-            });
+            awaitAofRewrite(server);
         });
         time("Loading that AOF", () -> debug(server, "LOADAOF"));
         server.configSet("appendonly", "no");
         requireAllKeys(server);
+    }
+
+    static void awaitAofRewrite(Jedis server) {
+        await(() -> {
+            String info = server.info("persistence");
+            return info.contains("aof_rewrite_in_progress:0") && info.contains("aof_rewrite_scheduled:0");
+        });
     }
 
     private static void debug(Jedis server, String... args) {

@@ -112,6 +112,11 @@ final class RedisProcesses implements AutoCloseable {
         throw new IllegalStateException("Timed out waiting for port " + port + " to reply with " + expected);
     }
 
+    /** Returns the process that was started first. */
+    Process first() {
+        return processes.get(0);
+    }
+
     /** Returns the total CPU time of the processes. */
     long cpuNs() {
         return processes.stream()

@@ -1,0 +1,279 @@
+package io.clusterjar.samples.bench;
+
+import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Jedis;
+
+/** Measures an edge application beside a Redis sidecar with the same fsync policy. */
+final class EdgeSection {
+    private static final int MAX_RECOVERIES = 3;
+    private static final long IDLE_MS_PER_ROUND = 1600;
+    private static final long SETTLE_MS_PER_ROUND = 400;
+    private static final double MIB = 1 << 20;
+
+    private final ChildJvms jvms;
+    private final Sizes sizes;
+    private final List<Path> classPath;
+    private final List<List<String>> rows = new ArrayList<>();
+
+    EdgeSection(ChildJvms jvms, Sizes sizes) throws IOException {
+        this.jvms = jvms;
+        this.sizes = sizes;
+        classPath = ChildJvms.concat(
+                jvms.builds().get(0).classPath(), ChildJvms.locate(List.of("io.clusterjar.edge.EdgeRedis")));
+    }
+
+    void write(Report report) throws IOException, InterruptedException {
+        report.heading("Edge application");
+        if (!Servers.isInstalled(Servers.REDIS, report)) {
+            return;
+        }
+        report.paragraph("""
+                `EdgeRedis` with its in-process client, beside a sidecar that Jedis reaches over loopback TCP. Both use
+                `appendfsync always` on one disk. A latency is the median of the means of alternating blocks. A recovery
+                follows `kill -9` with %s string keys, and lasts from the launch of the process to the first reply. The
+                idle figures are taken with those keys, and include the whole JVM.
+                """.formatted(Report.count(sizes.keys())));
+        rows.add(List.of("Measurement", "clusterjar", Servers.nameOf(Servers.REDIS), "Ratio"));
+        latencies();
+        try (Application application = new Application(jvms.newDirectory());
+                Sidecar sidecar = new Sidecar(jvms.newDirectory())) {
+            recovery("Start without keys", 0, application, sidecar);
+            BulkLoad data =
+                    new BulkLoad(sizes.keys(), i -> List.of("SET", "key:" + i, "value:" + BulkLoad.digits(i, 14)));
+            for (Store store : List.of(application, sidecar)) {
+                data.sendTo(store.port());
+            }
+            recovery("Recovery from an AOF of commands", sizes.keys(), application, sidecar);
+            rewriteAof(application.port());
+            rewriteAof(sidecar.port());
+            recovery("Recovery from a rewritten AOF", sizes.keys(), application, sidecar);
+            idle(application, sidecar);
+        }
+        report.table(rows);
+    }
+
+    private void latencies() throws IOException, InterruptedException {
+        try (Sidecar sidecar = new Sidecar(jvms.newDirectory())) {
+            ChildJvms.Outcome outcome = jvms.run(
+                    ChildJvms.concat(classPath, ChildJvms.locate(ChildJvms.JEDIS)),
+                    EdgeScenario.class,
+                    "latency",
+                    jvms.newDirectory(),
+                    sidecar.restart(),
+                    sizes.rounds());
+            for (String name : List.of(EdgeScenario.READ, EdgeScenario.WRITE, EdgeScenario.CONCURRENT_WRITE)) {
+                add(
+                        name,
+                        "%.1f µs",
+                        outcome.figure(name + EdgeScenario.EMBEDDED),
+                        outcome.figure(name + EdgeScenario.SIDECAR));
+            }
+        }
+    }
+
+    private void recovery(String title, int keys, Store application, Store sidecar)
+            throws IOException, InterruptedException {
+        Samples applicationMs = new Samples();
+        Samples sidecarMs = new Samples();
+        for (int round = 0; round < Math.min(MAX_RECOVERIES, sizes.rounds()); round++) {
+            application.close();
+            sidecar.close();
+            recover(sidecar, keys, sidecarMs);
+            recover(application, keys, applicationMs);
+        }
+        add(title, "%.0f ms", applicationMs.median(), sidecarMs.median());
+    }
+
+    private void recover(Store store, int expectedKeys, Samples durations) throws IOException, InterruptedException {
+        long startNs = System.nanoTime();
+        try (Jedis client = RedisProcesses.connect(store.restart())) {
+            long keys = client.dbSize();
+            durations.addTimeSince(startNs);
+            if (keys != expectedKeys) {
+                throw new IllegalStateException("Recovered " + keys + " keys instead of " + expectedKeys);
+            }
+        }
+    }
+
+    private static void rewriteAof(int port) {
+        try (Jedis client = RedisProcesses.connect(port)) {
+            client.bgrewriteaof();
+            DataSection.awaitAofRewrite(client);
+        }
+    }
+
+    private void idle(Store application, Store sidecar) throws IOException, InterruptedException {
+        Thread.sleep(SETTLE_MS_PER_ROUND * sizes.rounds());
+        long idleMs = IDLE_MS_PER_ROUND * sizes.rounds();
+        long applicationNs = cpuNs(application);
+        long sidecarNs = cpuNs(sidecar);
+        Thread.sleep(idleMs);
+        add(
+                "Idle CPU time per second",
+                "%.1f ms",
+                (cpuNs(application) - applicationNs) / 1e3 / idleMs,
+                (cpuNs(sidecar) - sidecarNs) / 1e3 / idleMs);
+        add("Resident memory", "%.0f MiB", residentBytes(application) / MIB, residentBytes(sidecar) / MIB);
+        add("Live heap, or `used_memory`", "%.0f MiB", application.usedBytes() / MIB, sidecar.usedBytes() / MIB);
+    }
+
+    private static long cpuNs(Store store) {
+        return store.process().info().totalCpuDuration().orElseThrow().toNanos();
+    }
+
+    /** Returns NaN on systems other than Linux. */
+    private static double residentBytes(Store store) throws IOException {
+        Path status = Path.of("/proc", Long.toString(store.process().pid()), "status");
+        if (!Files.isReadable(status)) {
+            return Double.NaN;
+        }
+        return Files.readAllLines(status).stream()
+                .filter(line -> line.startsWith("VmRSS:"))
+                .mapToDouble(line -> 1024.0 * Long.parseLong(line.replaceAll("\\D", "")))
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
+    private void add(String title, String format, double application, double sidecar) {
+        rows.add(List.of(
+                title,
+                Report.format(format, application),
+                Report.format(format, sidecar),
+                Report.ratio(application, sidecar)));
+    }
+
+    /** A process whose directory outlives it. */
+    private interface Store extends AutoCloseable {
+        /** Kills the process if it runs, starts another, and returns its port once the data is loaded. */
+        int restart() throws IOException, InterruptedException;
+
+        int port();
+
+        Process process();
+
+        long usedBytes() throws IOException;
+
+        /** Kills the process if it runs. */
+        @Override
+        void close() throws IOException;
+    }
+
+    private final class Application implements Store {
+        private final Path directory;
+        private @Nullable Process process;
+        private int port;
+
+        Application(Path directory) {
+            this.directory = directory;
+        }
+
+        @Override
+        public int restart() throws IOException {
+            close();
+            List<String> command = jvms.command(
+                    classPath, List.of(), EdgeScenario.class, "serve", directory, RedisProcesses.freePort());
+            process = new ProcessBuilder(command)
+                    .redirectError(directory.resolve("log").toFile())
+                    .start();
+            port = (int) readNumber();
+            return port;
+        }
+
+        @Override
+        public int port() {
+            return port;
+        }
+
+        @Override
+        public Process process() {
+            return Objects.requireNonNull(process);
+        }
+
+        @Override
+        public long usedBytes() throws IOException {
+            process().getOutputStream().write(ServerScenario.HEAP);
+            process().getOutputStream().flush();
+            return readNumber();
+        }
+
+        private long readNumber() throws IOException {
+            BufferedReader output = process().inputReader(StandardCharsets.US_ASCII);
+            String line = output.readLine();
+            if (line == null) {
+                throw new IOException("The edge application exited:\n" + Files.readString(directory.resolve("log")));
+            }
+            return Long.parseLong(line);
+        }
+
+        @Override
+        public void close() {
+            if (process != null) {
+                process.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
+    private static final class Sidecar implements Store {
+        private final Path directory;
+        private @Nullable RedisProcesses running;
+        private int port;
+
+        Sidecar(Path directory) {
+            this.directory = directory;
+        }
+
+        @Override
+        public int restart() throws IOException, InterruptedException {
+            close();
+            RedisProcesses started = new RedisProcesses();
+            running = started;
+            port = started.start(
+                    Servers.REDIS,
+                    "--dir",
+                    directory.toString(),
+                    "--appendonly",
+                    "yes",
+                    "--appendfsync",
+                    "always",
+                    "--auto-aof-rewrite-percentage",
+                    "0");
+            started.awaitPongs();
+            return port;
+        }
+
+        @Override
+        public int port() {
+            return port;
+        }
+
+        @Override
+        public Process process() {
+            return Objects.requireNonNull(running).first();
+        }
+
+        @Override
+        public long usedBytes() {
+            try (Jedis client = RedisProcesses.connect(port)) {
+                return Servers.usedMemory(client);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            RedisProcesses stopped = running;
+            running = null;
+            if (stopped != null) {
+                stopped.close();
+            }
+        }
+    }
+}
