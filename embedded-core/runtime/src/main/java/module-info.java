@@ -27,5 +27,6 @@ module io.clusterjar.runtime {
             io.clusterjar.core,
             io.clusterjar.edge;
     exports io.clusterjar.runtime.virtualnet to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
 }
