@@ -8,10 +8,25 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks the health and the meters of replicas and of nodes that cannot write. */
 class DeploymentHealthTest {
+    private final Logger nodeLog = Logger.getLogger("io.clusterjar.node");
+
+    @BeforeEach
+    void hideExpectedWarnings() {
+        nodeLog.setFilter(line -> !line.getMessage().contains("AOF"));
+    }
+
+    @AfterEach
+    void showWarnings() {
+        nodeLog.setFilter(null);
+    }
+
     private static double gauge(RedisDeployment deployment, String name, ClusterNode node) {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         new NodeMeters(deployment).bindTo(registry);

@@ -17,6 +17,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
+import io.clusterjar.LoadCause;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.edge.internal.machine.Machine;
 import java.nio.file.Files;
@@ -245,6 +246,19 @@ class EdgeHealthTest {
                         .hasToString("not ready: " + replica.name() + ": the cluster is down");
                 events.next(CLUSTER_DOWN);
             }
+        }
+    }
+
+    @Test
+    void shouldAnswerWhileAReplicaLoadsASnapshot() throws Exception {
+        try (EmbeddedRedis central = EmbeddedRedis.builder().start();
+                EdgeRedis edge = replicaOf(central).start()) {
+            events.next(LINK_UP);
+            Fault loading = nodeOf(edge).holdLoading(LoadCause.FULL_SYNC);
+            edge.machine().handle().await().untilAsserted(() -> assertThat(edge.health().toString())
+                    .startsWith("not ready: node-1: is loading its data"));
+            loading.close();
+            edge.machine().handle().await().untilAsserted(() -> assertThat(edge.health()).hasToString("ready"));
         }
     }
 

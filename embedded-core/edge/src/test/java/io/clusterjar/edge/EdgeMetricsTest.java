@@ -10,6 +10,8 @@ import java.lang.management.ManagementFactory;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.ArrayList;
 import java.util.List;
 import javax.management.MBeanAttributeInfo;
@@ -30,6 +32,24 @@ class EdgeMetricsTest {
                 .tag("machine", "shop-1")
                 .gauge()
                 .value();
+    }
+
+    @Test
+    void shouldWorkAsTheManualShows() {
+        List<EdgeEvent> alerts = new CopyOnWriteArrayList<>();
+        try (EdgeRedis edge = EdgeRedis.builder(directory).listener(alerts::add).start()) {
+            new EdgeMetrics(edge).bindTo(registry);
+
+            EdgeHealth health = edge.health();
+            Duration age = health.replicatedDataAge().orElse(Duration.ZERO);
+            boolean usable = health.isReady() && age.toHours() < 24;
+
+            assertThat(usable).isTrue();
+            assertThat(registry.get("clusterjar.writable").gauge().value()).isOne();
+        }
+        assertThat(alerts)
+                .extracting(EdgeEvent::type)
+                .containsExactly(EdgeEvent.Type.NODE_STARTED, EdgeEvent.Type.NODE_STOPPED);
     }
 
     @Test
