@@ -51,7 +51,7 @@ public record EdgeEvent(Instant time, String machine, Optional<String> node, Typ
         CLUSTER_CHANGED,
         /** The state of the outbox has changed. */
         OUTBOX,
-        /** A backup or a restore has finished or failed. */
+        /** A backup has finished or failed. */
         BACKUP
     }
 

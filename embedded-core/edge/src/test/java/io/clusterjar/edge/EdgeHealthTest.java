@@ -250,15 +250,29 @@ class EdgeHealthTest {
     }
 
     @Test
+    void shouldReportTheResultOfABackup(@TempDir Path backups) throws Exception {
+        try (EdgeRedis edge = builder().start()) {
+            Path file = backups.resolve("shop.rdb");
+            edge.backup(file);
+            assertThat(events.next(EdgeEvent.Type.BACKUP)).hasToString("shop: wrote a backup to " + file);
+
+            assertThatThrownBy(() -> edge.backup(file.resolve("inside-a-file"))).isInstanceOf(RuntimeException.class);
+            assertThat(events.next(EdgeEvent.Type.BACKUP).level()).isEqualTo(System.Logger.Level.WARNING);
+        }
+    }
+
+    @Test
     void shouldAnswerWhileAReplicaLoadsASnapshot() throws Exception {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();
                 EdgeRedis edge = replicaOf(central).start()) {
             events.next(LINK_UP);
             Fault loading = nodeOf(edge).holdLoading(LoadCause.FULL_SYNC);
-            edge.machine().handle().await().untilAsserted(() -> assertThat(edge.health().toString())
+            edge.machine().handle().await().untilAsserted(() -> assertThat(
+                            edge.health().toString())
                     .startsWith("not ready: node-1: is loading its data"));
             loading.close();
-            edge.machine().handle().await().untilAsserted(() -> assertThat(edge.health()).hasToString("ready"));
+            edge.machine().handle().await().untilAsserted(() -> assertThat(edge.health())
+                    .hasToString("ready"));
         }
     }
 

@@ -26,7 +26,8 @@ class OperationalStateTest {
         if (engine == NodeEngine.PROCESS) {
             RealRedis.require(RealServer.REDIS_7_0);
         }
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).engine(engine).start()) {
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().replicas(1).engine(engine).start()) {
             ClusterNode master = redis.initialMaster();
             ClusterNode replica = redis.replicas().get(0);
             assertThat(stateOf(master).isWritable()).isTrue();
@@ -35,7 +36,8 @@ class OperationalStateTest {
             assertThat(stateOf(replica).lagBytes()).isPresent();
 
             master.crash();
-            redis.await().untilAsserted(() -> assertThat(stateOf(replica).isLinkUp()).isFalse());
+            redis.await()
+                    .untilAsserted(() -> assertThat(stateOf(replica).isLinkUp()).isFalse());
             assertThat(stateOf(master).outage()).contains("is stopped");
             assertThat(NodeGauge.KEYS.valueIn(stateOf(master))).isNaN();
             assertThat(stateOf(replica).outage()).isEmpty();

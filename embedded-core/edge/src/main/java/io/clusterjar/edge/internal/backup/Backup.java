@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.backup;
 
+import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.internal.data.NodeBackup;
 import io.clusterjar.internal.settings.NodeDirectories;
@@ -26,6 +27,12 @@ public final class Backup {
             throw new IllegalArgumentException("file=" + file
                     + " is inside the directory of a node, which replaces and deletes files there. Use another place");
         }
-        NodeBackup.write(machine.nodes().get(0), file);
+        try {
+            NodeBackup.write(machine.nodes().get(0), file);
+        } catch (RuntimeException e) {
+            machine.monitor().warn(EdgeEvent.Type.BACKUP, null, "the backup to " + file + " failed: " + e.getMessage());
+            throw e;
+        }
+        machine.monitor().info(EdgeEvent.Type.BACKUP, null, "wrote a backup to " + file);
     }
 }
