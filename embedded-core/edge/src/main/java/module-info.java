@@ -1,5 +1,6 @@
 /** An embedded Redis with production defaults. Start with {@link io.clusterjar.edge}. */
-@SuppressWarnings("requires-automatic") // Micrometer is an automatic module
+// Micrometer is an automatic module, and the qualified export names modules that are built later.
+@SuppressWarnings({"requires-automatic", "module"})
 module io.clusterjar.edge {
     requires transitive io.clusterjar.core;
     requires io.clusterjar.engine;
@@ -8,4 +9,7 @@ module io.clusterjar.edge {
     requires static micrometer.core;
 
     exports io.clusterjar.edge;
+    exports io.clusterjar.edge.internal.options to
+            io.clusterjar.cli,
+            io.clusterjar.spring;
 }

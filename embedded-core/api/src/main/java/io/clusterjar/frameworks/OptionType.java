@@ -3,21 +3,26 @@ package io.clusterjar.frameworks;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.port.time.Durations;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts what a front end holds, such as text or an array, to an option's value. Values can be compared. */
 @FunctionalInterface
-interface OptionType<T> {
-    OptionType<Integer> INT = as(Integer.class);
-    OptionType<Long> LONG = as(Long.class);
+public interface OptionType<T> {
+    OptionType<Integer> INT = (label, raw) ->
+            raw instanceof String text ? Integer.valueOf((int) number(label, text, Integer.SIZE)) : (Integer) raw;
+    OptionType<Long> LONG =
+            (label, raw) -> raw instanceof String text ? Long.valueOf(number(label, text, Long.SIZE)) : (Long) raw;
     OptionType<String> TEXT = as(String.class);
     OptionType<Path> PATH = as(Path.class);
-    OptionType<Boolean> FLAG = (label, raw) -> (Boolean) raw ? true : null;
+    OptionType<Boolean> FLAG =
+            (label, raw) -> (raw instanceof String text ? truth(label, text) : (Boolean) raw) ? true : null;
     OptionType<List<Integer>> INTS =
             (label, raw) -> Arrays.stream((int[]) raw).boxed().toList();
     OptionType<List<String>> NAMES = (label, raw) -> strings(raw);
@@ -48,6 +53,25 @@ interface OptionType<T> {
 
     private static <T> OptionType<T> as(Class<T> type) {
         return (label, raw) -> type.cast(raw);
+    }
+
+    private static long number(String label, String text, int bits) {
+        if (!text.strip().matches("[-+]?[0-9]+")) {
+            throw new IllegalArgumentException(label + "=" + text + " is not a whole number");
+        }
+        BigInteger number = new BigInteger(text.strip());
+        if (number.bitLength() >= bits) {
+            throw new IllegalArgumentException(label + "=" + text + " is out of range");
+        }
+        return number.longValue();
+    }
+
+    private static boolean truth(String label, String text) {
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> true;
+            case "false", "no", "off" -> false;
+            default -> throw new IllegalArgumentException(label + "=" + text + " is neither true nor false");
+        };
     }
 
     private static List<?> list(Object raw) {

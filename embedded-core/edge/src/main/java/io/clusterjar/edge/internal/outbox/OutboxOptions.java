@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The outbox options of a builder, which may be set in any order. Not thread-safe. */
 public final class OutboxOptions {
-    private static final long DEFAULT_MAX_EVENTS = 1_000_000;
-    private static final long DEFAULT_MAX_BYTES = 64L << 20;
+    public static final long DEFAULT_MAX_EVENTS = 1_000_000;
+    public static final long DEFAULT_MAX_BYTES = 64L << 20;
 
     private @Nullable UpstreamSettings central;
     private String stream = "";

@@ -1,0 +1,290 @@
+package io.clusterjar.edge.internal.options;
+
+import io.clusterjar.StartFailedException;
+import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.EdgeRedisBuilder;
+import io.clusterjar.edge.Upstream;
+import io.clusterjar.edge.internal.options.EdgeOption.Kind;
+import io.clusterjar.frameworks.OptionType;
+import io.clusterjar.frameworks.RedisParameters;
+import io.clusterjar.internal.settings.UserFile;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machine that Spring properties or a command line declare. An invalid setting causes an {@link
+ * IllegalArgumentException} that names it as the user typed it, and never contains a secret. Not thread-safe.
+ */
+public final class EdgeDescription {
+    private static final Pattern ADDRESS = Pattern.compile("(\\[[^\\]]+]|[^:/@\\s]+):([0-9]{1,9})");
+
+    private final Function<EdgeOption, String> spelling;
+    private final Map<String, Value> values = new LinkedHashMap<>();
+
+    /** Creates an empty description. {@code spelling} returns the name by which messages refer to an unset option. */
+    public EdgeDescription(Function<EdgeOption, String> spelling) {
+        this.spelling = spelling;
+    }
+
+    /**
+     * Sets an option. Empty texts and a flag that is false leave it unset. An empty password, ACL or TLS option is an
+     * error, because it usually comes from a variable that was meant to be set.
+     *
+     * @param label the property, flag or variable as the user typed it
+     * @param texts one text, unless the option is repeatable
+     */
+    public void set(EdgeOption option, String label, List<String> texts) {
+        boolean isSecret = option.kind() == Kind.SECRET;
+        boolean guardsAccess = option.name().matches(".*(password|acl|tls).*");
+        List<String> given = texts.stream()
+                .map(text -> isSecret ? text : text.strip())
+                .filter(text -> !text.isEmpty())
+                .toList();
+        if (given.isEmpty() && guardsAccess) {
+            throw new IllegalArgumentException(label + " is empty. Give it a value, or leave it out");
+        }
+        if (!given.isEmpty() && (option.kind() != Kind.FLAG || OptionType.FLAG.convert(label, given.get(0)) != null)) {
+            values.put(option.name(), new Value(option, label, given));
+        }
+    }
+
+    /** Returns true if the option of this name is set. */
+    public boolean has(String name) {
+        return values.containsKey(name);
+    }
+
+    /** Returns a builder with all settings. It reads the files that contain secrets. */
+    public EdgeRedisBuilder builder() {
+        values.values().forEach(Value::checkCombination);
+        Value directory = values.get(EdgeOptions.DIRECTORY);
+        if (directory == null) {
+            throw new IllegalArgumentException(labelOf(EdgeOptions.DIRECTORY) + " is required");
+        }
+        EdgeRedisBuilder builder = EdgeRedis.builder(directory.path());
+        for (EdgeOption option : EdgeOptions.ALL) {
+            Value value = values.get(option.name());
+            BiConsumer<EdgeRedisBuilder, Value> setter = option.setter();
+            if (value != null && setter != null) {
+                try {
+                    setter.accept(builder, value);
+                } catch (IllegalArgumentException e) {
+                    throw value.labelled(e);
+                }
+            }
+        }
+        return builder;
+    }
+
+    /** Starts a builder from {@link #builder()}, and replaces the builder's names for options in its errors. */
+    public EdgeRedis start(EdgeRedisBuilder builder) {
+        try {
+            return builder.start();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(withLabels(String.valueOf(e.getMessage())), e);
+        } catch (StartFailedException e) {
+            String message = withLabels(String.valueOf(e.getMessage()));
+            throw message.equals(e.getMessage()) ? e : new StartFailedException(message, e);
+        }
+    }
+
+    private String withLabels(String message) {
+        String result = message.replace("EdgeRedis.builder(..)", labelOf(EdgeOptions.DIRECTORY));
+        for (EdgeOption option : EdgeOptions.ALL) {
+            String method = option.method();
+            String label = Matcher.quoteReplacement(labelOf(option.name()));
+            if (option.setter() != null) {
+                // Without parentheses, only a name in camel case is certain to be a method.
+                String call = method.matches("[a-z]+") ? "\\(\\.\\.\\)" : "(\\(\\.\\.\\)|\\b)";
+                result = result.replaceAll("(?<![^ ])" + method + call, label);
+            }
+            Value value = values.get(option.name());
+            if (value != null && result.startsWith(method + "=" + String.join(" ", value.words()))) {
+                result = value.label + result.substring(method.length());
+            }
+        }
+        return result;
+    }
+
+    private String labelOf(String name) {
+        Value value = values.get(name);
+        return value != null ? value.label : spelling.apply(EdgeOptions.named(name));
+    }
+
+    /** The text of one option that is set, and its conversions. */
+    public final class Value {
+        private final EdgeOption option;
+        private final String label;
+        private final List<String> texts;
+
+        private Value(EdgeOption option, String label, List<String> texts) {
+            this.option = option;
+            this.label = label;
+            this.texts = texts;
+        }
+
+        private void checkCombination() {
+            String owner = option.owner();
+            if (owner != null && !has(owner)) {
+                throw new IllegalArgumentException(label + " requires " + labelOf(owner));
+            }
+            if (option.kind() == Kind.SECRET) {
+                without(option.name() + "-file");
+            }
+        }
+
+        /** A builder's message starts with its own name for an argument. */
+        private IllegalArgumentException labelled(IllegalArgumentException e) {
+            String message = String.valueOf(e.getMessage());
+            if (values.values().stream().anyMatch(value -> message.startsWith(value.label))) {
+                return e;
+            }
+            Matcher argument = Pattern.compile("(\\w+)=([^ ]*)").matcher(message);
+            if (option.kind() != Kind.PARAMETERS && argument.lookingAt()) {
+                for (Value value : values.values()) {
+                    if (value.option.method().equals(option.method())
+                            && value.text().equals(argument.group(2))) {
+                        return new IllegalArgumentException(value.label + message.substring(argument.end(1)), e);
+                    }
+                }
+            }
+            return new IllegalArgumentException(label + ": " + message, e);
+        }
+
+        EdgeOption option() {
+            return option;
+        }
+
+        /** Returns the value of another option, or null if that is not set. */
+        @Nullable
+        Value find(String name) {
+            return values.get(name);
+        }
+
+        /** Returns the value of an option that this one requires. */
+        Value with(String name) {
+            Value other = values.get(name);
+            if (other == null) {
+                throw new IllegalArgumentException(label + " requires " + labelOf(name));
+            }
+            return other;
+        }
+
+        /** Returns this value, provided that another option is not set. */
+        Value without(String name) {
+            if (has(name)) {
+                throw new IllegalArgumentException(label + " and " + labelOf(name) + " exclude each other; remove one");
+            }
+            return this;
+        }
+
+        String text() {
+            return texts.get(0);
+        }
+
+        <T> T as(OptionType<T> type) {
+            return Objects.requireNonNull(type.convert(label, text()));
+        }
+
+        long positive() {
+            long number = as(OptionType.LONG);
+            if (number < 1) {
+                throw new IllegalArgumentException(label + "=" + number + " must be at least 1");
+            }
+            return number;
+        }
+
+        String[] words() {
+            return texts.stream()
+                    .flatMap(text -> Arrays.stream(text.split("[,\\s]+")))
+                    .filter(word -> !word.isEmpty())
+                    .toArray(String[]::new);
+        }
+
+        Map<String, String> parameters() {
+            // Only the name of a malformed line may be shown, as in "requirepass secret".
+            List<String> lines = texts.stream()
+                    .map(line -> line.matches("(?s)[^=\\s]*\\s*=.*") ? line : line.split("\\s", 2)[0])
+                    .toList();
+            return RedisParameters.parse(label, lines, true);
+        }
+
+        Upstream server() {
+            Matcher parts = ADDRESS.matcher(text());
+            if (!parts.matches()) {
+                // A URL can contain a password.
+                String shown = text().contains("@") || text().contains("/") ? "" : "=" + text();
+                throw new IllegalArgumentException(label + shown + " must have the form HOST:PORT");
+            }
+            return Upstream.at(parts.group(1), Integer.parseInt(parts.group(2)));
+        }
+
+        Path file() {
+            return files().get(0);
+        }
+
+        /** Returns files that must exist. */
+        List<Path> files() {
+            List<Path> files = texts.stream().map(this::toPath).toList();
+            for (Path file : files) {
+                if (!Files.exists(file)) {
+                    throw new IllegalArgumentException(label + "=" + file + " does not exist");
+                }
+            }
+            return files;
+        }
+
+        /** Returns a path that need not exist. */
+        Path path() {
+            return toPath(text());
+        }
+
+        private Path toPath(String text) {
+            if (text.startsWith(UserFile.CLASSPATH)) {
+                throw new IllegalArgumentException(label + "=" + text + " must be a path in the file system");
+            }
+            try {
+                return Path.of(text);
+            } catch (InvalidPathException e) {
+                throw new IllegalArgumentException(label + "=" + text + " is not a valid path: " + e.getReason(), e);
+            }
+        }
+
+        /** Returns the only line of the file, without its byte order mark and line ending. */
+        String secretInFile() {
+            Path file = file();
+            List<String> lines;
+            try {
+                lines = UserFile.of(file).text().lines().stream()
+                        .filter(line -> !line.isEmpty())
+                        .toList();
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(label + ": " + e.getMessage(), e);
+            }
+            if (lines.size() != 1) {
+                throw new IllegalArgumentException(
+                        label + "=" + file + " must contain one line, but has " + lines.size());
+            }
+            try {
+                return StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(StandardCharsets.ISO_8859_1.encode(lines.get(0)))
+                        .toString();
+            } catch (CharacterCodingException e) {
+                throw new IllegalArgumentException(label + "=" + file + " is not valid UTF-8", e);
+            }
+        }
+    }
+}
