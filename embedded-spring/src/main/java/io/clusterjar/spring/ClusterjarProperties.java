@@ -46,9 +46,13 @@ record ClusterjarProperties(
         version = StringUtils.hasText(version) ? version : null;
         aclFile = StringUtils.hasLength(aclFile) ? aclFile : null;
         initialData = StringUtils.hasLength(initialData) ? initialData : null;
-        // YAML parses an unquoted yes as true, which Redis' boolean parameters reject.
         config = new LinkedHashMap<>(config);
-        config.replaceAll((name, value) -> value.equals("true") ? "yes" : value.equals("false") ? "no" : value);
+        config.replaceAll((name, value) -> redisValue(value));
+    }
+
+    /** YAML parses an unquoted yes as true, which Redis' boolean parameters reject. */
+    static String redisValue(String value) {
+        return value.equals("true") ? "yes" : value.equals("false") ? "no" : value;
     }
 
     /** Binds each property to the deployment option of the same name, in the order of declaration. */

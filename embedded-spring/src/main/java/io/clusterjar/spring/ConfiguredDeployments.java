@@ -21,8 +21,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Connects the application to the deployment that its configuration classes declare, either with an annotation of this
- * package or as a {@code @ServiceConnection} bean. Runs after all bean definitions and property sources are loaded, and
- * therefore also completes the connection to a deployment that was started earlier.
+ * package, as a {@code @ServiceConnection} bean or as an edge machine. Runs after all bean definitions and property
+ * sources are loaded, and therefore also completes the connection to a deployment that was started earlier.
  */
 record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) implements BeanFactoryPostProcessor {
     /** Named, because {@code spring-boot-testcontainers} is not a dependency. */
@@ -46,6 +46,8 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
         }
         if (mode == Mode.EMBEDDED || !ApplicationConnector.isRegisteredIn(beans)) {
             connectDeclared(beans);
+        } else if (beans.containsSingleton(DeploymentBeans.NAME) && beans.containsBeanDefinition(EdgeProperties.BEAN)) {
+            throw EdgeProperties.conflictWith("an annotation that starts Redis for tests");
         }
         ApplicationConnector.complete(context);
     }
@@ -54,7 +56,12 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
         Set<Class<?>> classes = annotatedClasses(beans);
         List<String> serviceBeans = serviceBeans(beans);
         requireAtMostOne(classes, serviceBeans);
-        if (!classes.isEmpty()) {
+        if (beans.containsBeanDefinition(EdgeProperties.BEAN)) {
+            if (!classes.isEmpty() || !serviceBeans.isEmpty()) {
+                throw EdgeProperties.conflictWith(sources(classes, serviceBeans).get(0));
+            }
+            EdgeConnector.register(context);
+        } else if (!classes.isEmpty()) {
             start(classes.iterator().next(), beans);
         } else if (!serviceBeans.isEmpty()) {
             ServiceConnector.register(context, serviceBeans.get(0), this::logAddresses);
@@ -94,13 +101,18 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
                 .toList();
     }
 
-    private void requireAtMostOne(Set<Class<?>> classes, List<String> serviceBeans) {
+    private List<String> sources(Set<Class<?>> classes, List<String> serviceBeans) {
         List<String> sources = new ArrayList<>();
         if (mode == Mode.EMBEDDED) {
             sources.add("clusterjar.enabled=true");
         }
         classes.forEach(type -> sources.add("the annotation on " + type.getName()));
         serviceBeans.forEach(name -> sources.add("the @ServiceConnection bean '" + name + "'"));
+        return sources;
+    }
+
+    private void requireAtMostOne(Set<Class<?>> classes, List<String> serviceBeans) {
+        List<String> sources = sources(classes, serviceBeans);
         if (sources.size() > 1) {
             throw new IllegalStateException("The application can connect to one Redis deployment, but found "
                     + String.join(" and ", sources) + "; keep only one");

@@ -165,7 +165,12 @@ final class ConnectionProperties {
     }
 
     static void addClientDefaults(MutablePropertySources sources) {
-        Map<String, Object> defaults = new LinkedHashMap<>(CLIENT_DEFAULTS);
+        addDefaults(sources, CLIENT_DEFAULTS);
+    }
+
+    /** Adds properties with the lowest precedence. */
+    static void addDefaults(MutablePropertySources sources, Map<String, Object> properties) {
+        Map<String, Object> defaults = new LinkedHashMap<>(properties);
         PropertySource<?> present = sources.get(DEFAULTS_SOURCE);
         if (present instanceof MapPropertySource map) {
             defaults.putAll(map.getSource());

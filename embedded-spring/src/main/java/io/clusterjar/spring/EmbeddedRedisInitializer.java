@@ -36,6 +36,9 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
             return;
         }
         BootVersion.CURRENT.requireSupported();
+        if (EdgeProperties.isEnabled(context.getEnvironment())) {
+            throw EdgeProperties.conflictWith("clusterjar.enabled=true");
+        }
         context.addBeanFactoryPostProcessor(new ConfiguredDeployments(context, Mode.EMBEDDED));
         if (context.getBeanFactory().containsBean(DeploymentBeans.NAME)) { // A parent context has started it.
             ApplicationConnector.inherit(context);

@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FrameworkDefaults;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -16,8 +17,8 @@ import org.springframework.instrument.classloading.LoadTimeWeaver;
 import org.springframework.util.StringUtils;
 
 /**
- * The bean that connects the application to a deployment bean with {@code @ServiceConnection}. Spring Boot itself reads
- * that annotation only on containers.
+ * The bean that connects the application to an edge machine, or to a deployment bean with {@code @ServiceConnection}.
+ * Spring Boot itself reads that annotation only on containers.
  *
  * <p>It is created before the application's beans, even with lazy initialisation. The deployment is therefore destroyed
  * after them. Clients that an embedded web server needs earlier depend on it through Spring Boot's Redis properties and
@@ -33,27 +34,48 @@ class ServiceConnector implements LoadTimeWeaverAware {
     static void register(
             ConfigurableApplicationContext context, String deploymentBean, Consumer<RedisDeployment> onStart) {
         DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
+        Supplier<RedisDeployment> deployment = () -> beans.getBean(deploymentBean, RedisDeployment.class);
+        register(
+                context,
+                deploymentBean,
+                () -> FrameworkDefaults.start(context.getEnvironment()::getProperty, deployment),
+                deployment,
+                onStart);
+        if (!beans.isBeanNameInUse(DeploymentBeans.NAME)) {
+            beans.registerAlias(deploymentBean, DeploymentBeans.NAME); // Selects it for failure reports.
+        }
+    }
+
+    /**
+     * Defines the connector and the connection details for the deployment that a bean owns.
+     *
+     * @param start returns the deployment the first time
+     * @param started returns it afterwards
+     */
+    static void register(
+            ConfigurableApplicationContext context,
+            String ownerBean,
+            Supplier<RedisDeployment> start,
+            Supplier<RedisDeployment> started,
+            Consumer<RedisDeployment> onStart) {
+        DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
         ApplicationConnector application = ApplicationConnector.connectLater(context, () -> {
             beans.getBean(NAME);
-            return beans.getBean(deploymentBean, RedisDeployment.class);
+            return started.get();
         });
         Class<?> type = OptionalTypes.has("org.springframework.beans.factory.BeanFactoryInitializer")
                 ? Initializer.class
                 : ServiceConnector.class;
         RootBeanDefinition connector = new RootBeanDefinition(type);
         connector.setInstanceSupplier(() -> {
-            RedisDeployment deployment = FrameworkDefaults.start(
-                    context.getEnvironment()::getProperty, () -> beans.getBean(deploymentBean, RedisDeployment.class));
+            RedisDeployment deployment = start.get();
             application.publish(deployment);
             onStart.accept(deployment);
             return BeanUtils.instantiateClass(type);
         });
-        connector.setDependsOn(deploymentBean);
+        connector.setDependsOn(ownerBean);
         connector.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
         beans.registerBeanDefinition(NAME, connector);
-        if (!beans.isBeanNameInUse(DeploymentBeans.NAME)) {
-            beans.registerAlias(deploymentBean, DeploymentBeans.NAME); // Selects it for failure reports.
-        }
         for (String name : beans.getBeanDefinitionNames()) {
             if (name.equals(ApplicationConnector.DETAILS) || name.startsWith(PROPERTIES_BEAN_PREFIX)) {
                 BeanDefinition definition = beans.getBeanDefinition(name);

@@ -1,0 +1,212 @@
+package io.clusterjar.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.internal.options.EdgeOption;
+import io.clusterjar.edge.internal.options.EdgeOptions;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.mock.env.MockEnvironment;
+import org.springframework.test.context.TestContextManager;
+
+class EdgePropertiesTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            clusterjar.edge.port=x              | clusterjar.edge.port=x is not a whole number
+            clusterjar.edge.pasword=secret      | clusterjar.edge.pasword is not a property
+            clusterjar.edge.tls.cert=a          | clusterjar.edge.tls.cert is not a property
+            clusterjar.edge.password=${MISSING} | clusterjar.edge.password contains a ${...} placeholder
+            clusterjar.edge.replicaOfUser=u     | clusterjar.edge.replica-of-user requires clusterjar.edge.replica-of
+            clusterjar.edge.directory=          | clusterjar.edge.directory is required
+            clusterjar.password=secret          | clusterjar.password belongs to clusterjar.enabled
+            clusterjar.config.hz=20             | clusterjar.config belongs to clusterjar.enabled
+            clusterjar.enabled=true             | clusterjar.edge.* properties and clusterjar.enabled=true
+            """)
+    void shouldNameThePropertyWhenItIsInvalid(String property, String message) {
+        assertThatThrownBy(() -> application(property).run().close())
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("secret");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @SpringBootTest(classes = SampleApplication.class, properties = "clusterjar.edge.directory=target/unused")
+    @EmbeddedRedisStandalone
+    static class Annotated {}
+
+    @Test
+    void shouldNameTheConflictWhenATestAnnotationStartsRedisToo() {
+        assertThatThrownBy(() ->
+                        new TestContextManager(Annotated.class).getTestContext().getApplicationContext())
+                .hasStackTraceContaining("clusterjar.edge.* properties and an annotation")
+                .hasStackTraceContaining("clusterjar.edge.enabled=false");
+    }
+
+    @Test
+    void shouldLeaveRedisToTheTestPropertiesWhenItIsDisabled() {
+        try (ConfigurableApplicationContext context = application(
+                        "clusterjar.edge.enabled=false", "clusterjar.enabled=true")
+                .run()) {
+            assertThat(context.getBeansOfType(EdgeRedis.class)).isEmpty();
+            assertThat(context.getBeansOfType(RedisDeployment.class)).hasSize(1);
+        }
+    }
+
+    @Test
+    void shouldBindEveryOptionFromItsPropertyAndItsVariable() {
+        for (EdgeOption option : EdgeOptions.ALL) {
+            boolean isMap = option.kind() == EdgeOption.Kind.PARAMETERS;
+            MockEnvironment properties =
+                    new MockEnvironment().withProperty(option.property() + (isMap ? ".hz" : ""), "true");
+            MockEnvironment variables = variables(Map.of(option.variable() + (isMap ? "_HZ" : ""), "true"));
+
+            for (MockEnvironment environment : List.of(properties, variables)) {
+                assertThat(EdgeOptions.ALL)
+                        .filteredOn(other -> EdgeBinder.bind(environment).has(other.name()))
+                        .containsExactly(option);
+            }
+        }
+    }
+
+    @Test
+    void shouldSetAParameterWhenItsVariableHasUnderscores() {
+        MockEnvironment environment = variables(Map.of(
+                "CLUSTERJAR_EDGE_DIRECTORY", directory.toString(),
+                "CLUSTERJAR_EDGE_CONFIG_MAXMEMORY_POLICY", "allkeys-lru",
+                "CLUSTERJAR_EDGE_SERVICE_HOST", "set by Kubernetes"));
+
+        assertThat(EdgeProperties.isEnabled(environment)).isTrue();
+        try (EdgeRedis edge = EdgeBinder.bind(environment).builder().start()) {
+            assertThat(edge.client().execute("CONFIG", "GET", "maxmemory-policy"))
+                    .isEqualTo(List.of("maxmemory-policy", "allkeys-lru"));
+        }
+    }
+
+    private static MockEnvironment variables(Map<String, Object> values) {
+        MockEnvironment environment = new MockEnvironment();
+        environment
+                .getPropertySources()
+                .addFirst(new SystemEnvironmentPropertySource(
+                        StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, values));
+        return environment;
+    }
+
+    @Test
+    void shouldDescribeEveryOptionInTheMetadata() throws IOException {
+        String metadata = Files.readString(Path.of("src/main/resources/META-INF/spring-configuration-metadata.json"));
+
+        assertThat(Pattern.compile("\"name\": \"(clusterjar\\.edge\\..*)\"")
+                        .matcher(metadata)
+                        .results()
+                        .map(match -> match.group(1)))
+                .containsExactlyElementsOf(Stream.concat(
+                                Stream.of(EdgeProperties.ENABLED),
+                                EdgeOptions.ALL.stream().map(EdgeOption::property))
+                        .toList());
+    }
+
+    @Test
+    void shouldShareTheMachineWithAChildContext() {
+        try (ConfigurableApplicationContext child =
+                        application().child(SampleApplication.class).run();
+                ConfigurableApplicationContext parent = (ConfigurableApplicationContext) child.getParent()) {
+            child.getBean(StringRedisTemplate.class).opsForValue().set("cart:42", "book");
+
+            assertThat(parent.getBean(EdgeRedis.class).client().get("cart:42")).isEqualTo("book");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldConnectWhenTheMachineRequiresTlsAndClientCertificates() {
+        try (EmbeddedRedis issuer = EmbeddedRedis.builder().tls().start();
+                ConfigurableApplicationContext context = application()
+                        .run(
+                                "--clusterjar.edge.tls-cert=" + issuer.tls().clientCertificate(),
+                                "--clusterjar.edge.tls-key=" + issuer.tls().clientKey(),
+                                "--clusterjar.edge.tls-ca=" + issuer.tls().caCertificate(),
+                                "--clusterjar.edge.config.tls-auth-clients=yes")) {
+            context.getBean(StringRedisTemplate.class).opsForValue().set("cart:42", "book");
+
+            assertThat(context.getBean(EdgeRedis.class).client().get("cart:42")).isEqualTo("book");
+            assertThat(context.getEnvironment().getProperty("spring.data.redis.ssl.enabled"))
+                    .isEqualTo("true");
+        }
+    }
+
+    /** Runs an application in another class loader, and returns whether it has a deployment. */
+    public static final class Launcher implements Function<String, Boolean> {
+        @Override
+        public Boolean apply(String argument) {
+            try (ConfigurableApplicationContext context = new SpringApplicationBuilder(SampleApplication.class)
+                    .registerShutdownHook(false)
+                    .run(argument)) {
+                return context.containsBean(DeploymentBeans.NAME);
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @SuppressWarnings("unchecked")
+    void shouldNeedTheEdgeArtifactOnlyWhenItsPropertiesAreSet() throws Exception {
+        Path edge = Path.of(EdgeRedis.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        List<URL> classPath = new ArrayList<>();
+        for (String element : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (!element.isEmpty() && !Path.of(element).equals(edge)) {
+                classPath.add(Path.of(element).toUri().toURL());
+            }
+        }
+        ClassLoader original = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader =
+                new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            Thread.currentThread().setContextClassLoader(loader);
+            Function<String, Boolean> launcher = (Function<String, Boolean>)
+                    loader.loadClass(Launcher.class.getName()).getConstructor().newInstance();
+
+            assertThat(launcher.apply("--clusterjar.enabled=true")).isTrue();
+            assertThat(launcher.apply("--clusterjar.enabled=false")).isFalse();
+            assertThatThrownBy(() -> launcher.apply("--clusterjar.edge.directory=" + directory))
+                    .hasStackTraceContaining("require the dependency io.clusterjar:clusterjar-edge");
+        } finally {
+            Thread.currentThread().setContextClassLoader(original);
+        }
+    }
+
+    private SpringApplicationBuilder application(String... properties) {
+        return new SpringApplicationBuilder(SampleApplication.class)
+                .properties(Map.of("clusterjar.edge.directory", directory.toString()))
+                .properties(properties);
+    }
+}
