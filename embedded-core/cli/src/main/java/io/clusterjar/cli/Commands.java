@@ -1,6 +1,7 @@
 package io.clusterjar.cli;
 
 import io.clusterjar.cli.demo.DemoCommand;
+import io.clusterjar.cli.edge.EdgeCommand;
 import io.clusterjar.cli.remote.RemoteCommands;
 import io.clusterjar.cli.simulate.SimulateCommand;
 import io.clusterjar.cli.support.Context;
@@ -19,7 +20,7 @@ final class Commands {
     record Group(String heading, List<String> names) {}
 
     static final List<Group> GROUPS = List.of(
-            new Group("Run", List.of("up", "down", "demo", "simulate", "server")),
+            new Group("Run", List.of("up", "down", "demo", "simulate", "server", "edge")),
             new Group("Inspect", List.of("status", "faults", "events", "timeline", "lost-writes", "export-test")),
             new Group(
                     "Inject faults",
@@ -42,6 +43,7 @@ final class Commands {
             case "demo" -> new DemoCommand(context);
             case "simulate" -> new SimulateCommand(context);
             case "server" -> new ServerCommand();
+            case "edge" -> EdgeCommand.create(context);
             case "completion" -> new CompletionCommand();
             case "help" -> new HelpCommand();
             default -> RemoteCommands.create(name, context);

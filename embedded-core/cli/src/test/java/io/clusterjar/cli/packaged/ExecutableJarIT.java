@@ -61,6 +61,24 @@ class ExecutableJarIT {
         }
     }
 
+    @Test
+    void shouldRunAnEdgeMachineUntilItIsTerminated() throws Exception {
+        Process edge = clusterjar("edge", "--directory", "data")
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader out = edge.inputReader(StandardCharsets.UTF_8)) {
+            assertThat(out.lines().filter(line -> line.contains("Ctrl-C")).findFirst())
+                    .hasValueSatisfying(line -> assertThat(line).startsWith("Listening on 127.0.0.1:"));
+            edge.toHandle().destroy();
+
+            assertThat(out.lines().toList())
+                    .noneMatch(line -> line.contains("Exception") || line.contains("clusterjar: "));
+        } finally {
+            edge.destroyForcibly().waitFor();
+        }
+        assertThat(directory.resolve("data")).isDirectoryRecursivelyContaining("glob:**.aof");
+    }
+
     private ProcessBuilder clusterjar(String... arguments) {
         List<String> command = new ArrayList<>(List.of(Programs.JAVA, "-jar", "clusterjar.jar"));
         command.addAll(List.of(arguments));

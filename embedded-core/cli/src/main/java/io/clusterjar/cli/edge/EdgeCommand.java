@@ -1,0 +1,102 @@
+package io.clusterjar.cli.edge;
+
+import static java.util.Objects.requireNonNull;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.ShutdownGuard;
+import io.clusterjar.cli.support.Text;
+import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.internal.options.EdgeDescription;
+import io.clusterjar.edge.internal.options.EdgeHandles;
+import java.io.File;
+import java.io.UncheckedIOException;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Callable;
+import java.util.logging.Filter;
+import java.util.logging.Logger;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The {@code edge} command. It runs a machine until the JVM is told to stop. */
+@Command(
+        name = "edge",
+        description = {
+            "Run one machine of an edge deployment, with production defaults.",
+            "It logs its events and runs until SIGTERM or Ctrl-C. It has no control API."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  clusterjar edge --directory data --port 6379",
+            "  clusterjar edge --directory data --replica-of central:6379 --replica-of-password-file secret"
+        })
+public final class EdgeCommand implements Callable<Integer> {
+    private final Context context;
+    private final CommandSpec spec;
+
+    private EdgeCommand(Context context) {
+        this.context = context;
+        spec = CommandSpec.forAnnotatedObject(this);
+        EdgeFlags.addTo(spec);
+    }
+
+    /** Returns the command with its options. */
+    public static CommandSpec create(Context context) {
+        return new EdgeCommand(requireNonNull(context, "context")).spec;
+    }
+
+    @Override
+    public Integer call() {
+        // The listener prints the events, because java.util.logging drops its handlers when the JVM begins to exit.
+        Logger logger = Logger.getLogger("io.clusterjar.edge");
+        Filter filter = logger.getFilter();
+        logger.setFilter(entry -> entry.getThrown() != null);
+        try (ShutdownGuard guard = ShutdownGuard.install(context.stop());
+                EdgeRedis edge = start()) {
+            print("Listening on "
+                    + String.join(", ", EdgeHandles.deployment(edge).addresses()) + ". Press Ctrl-C to stop.");
+            guard.awaitStop();
+        } catch (ClusterjarException | UncheckedIOException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        } finally {
+            logger.setFilter(filter);
+        }
+        return ExitCode.OK;
+    }
+
+    private EdgeRedis start() {
+        try {
+            EdgeDescription description = EdgeFlags.read(spec, context);
+            if (description.has("chronicle-entries")) {
+                requireChronicle();
+            }
+            return description.start(description.builder().listener(this::log));
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        } catch (IllegalStateException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static void requireChronicle() {
+        if (EdgeCommand.class.getResource("/net/openhft/chronicle/map/ChronicleMap.class") == null) {
+            throw new CommandException("--chronicle-entries requires io.clusterjar:clusterjar-chronicle, which"
+                    + " clusterjar.jar does not contain. Copy it and its dependencies to a directory lib, and run:\n"
+                    + "  java -cp \"clusterjar.jar" + File.pathSeparator + "lib/*\" io.clusterjar.cli.Main edge ...");
+        }
+    }
+
+    private void log(EdgeEvent event) {
+        print(event.time().truncatedTo(ChronoUnit.MILLIS) + " " + event.level() + " " + event);
+    }
+
+    private void print(String line) {
+        context.out().println(Text.line(line));
+        context.out().flush();
+    }
+}

@@ -1,0 +1,62 @@
+package io.clusterjar.cli.edge;
+
+import io.clusterjar.cli.support.Context;
+import io.clusterjar.edge.internal.options.EdgeDescription;
+import io.clusterjar.edge.internal.options.EdgeOption;
+import io.clusterjar.edge.internal.options.EdgeOption.Kind;
+import io.clusterjar.edge.internal.options.EdgeOptions;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Binds the flags of the {@code edge} command to the table of edge options. */
+final class EdgeFlags {
+    private EdgeFlags() {}
+
+    static void addTo(CommandSpec command) {
+        for (EdgeOption option : EdgeOptions.ALL) {
+            Kind kind = option.kind();
+            String note = kind == Kind.SECRET
+                    ? " Other users can see a flag, so prefer the file or " + option.variable() + "."
+                    : kind.isRepeatable() ? " Repeatable." : "";
+            command.addOption(OptionSpec.builder(option.flag())
+                    .type(kind == Kind.FLAG ? boolean.class : kind.isRepeatable() ? String[].class : String.class)
+                    .paramLabel(labelOf(option))
+                    .order(command.options().size())
+                    .description(option.description() + note)
+                    .build());
+        }
+    }
+
+    private static String labelOf(EdgeOption option) {
+        return switch (option.kind()) {
+            case TEXT, SECRET, FLAG -> "TEXT";
+            case NUMBER -> "N";
+            case PATH, PATHS -> "PATH";
+            case ADDRESS -> "HOST:PORT";
+            case WORDS -> "A,B";
+            case PARAMETERS -> "NAME=VALUE";
+        };
+    }
+
+    /** Reads the parsed flags. A secret that has neither its flag nor its file comes from its environment variable. */
+    static EdgeDescription read(CommandSpec command, Context context) {
+        EdgeDescription description = new EdgeDescription(EdgeOption::flag);
+        for (EdgeOption option : EdgeOptions.ALL) {
+            Object value = command.findOption(option.flag()).getValue();
+            if (value != null) {
+                description.set(
+                        option,
+                        option.flag(),
+                        value instanceof String[] texts ? List.of(texts) : List.of(value.toString()));
+            }
+        }
+        for (EdgeOption option : EdgeOptions.ALL) {
+            String secret = option.kind() == Kind.SECRET ? context.environment().get(option.variable()) : null;
+            if (secret != null && !description.has(option.name()) && !description.has(option.name() + "-file")) {
+                description.set(option, option.variable(), List.of(secret));
+            }
+        }
+        return description;
+    }
+}

@@ -1,0 +1,151 @@
+package io.clusterjar.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.edge.internal.options.EdgeOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
+
+class EdgeCommandTest {
+    private static final String LOOPBACK = "127.0.0.1";
+
+    @TempDir
+    Path home;
+
+    @Test
+    void shouldKeepItsDataAndLogItsEventsWhenItIsRestarted() throws Exception {
+        try (Invocation edge =
+                        edge("data", Map.of(), "--name", "shop-1", "--config", "hz=20", "--config", "timeout=7");
+                Jedis jedis = new Jedis(LOOPBACK, portOf(edge))) {
+            jedis.set("cart:42", "book");
+
+            assertThat(jedis.configGet("hz", "timeout")).isEqualTo(Map.of("hz", "20", "timeout", "7"));
+            edge.awaitOutput("Z INFO shop-1");
+        }
+        Invocation again = edge("data", Map.of());
+        try (again;
+                Jedis jedis = new Jedis(LOOPBACK, portOf(again))) {
+            assertThat(jedis.get("cart:42")).isEqualTo("book");
+        }
+        again.succeeds();
+    }
+
+    @Test
+    void shouldTakeSecretsFromVariablesAndFilesAndNeverPrintThem() throws Exception {
+        Path file = Files.writeString(home.resolve("password"), "central-secret\r\n");
+        try (Invocation central = edge("central", Map.of("CLUSTERJAR_EDGE_PASSWORD", "central-secret"));
+                Jedis writer = new Jedis(LOOPBACK, portOf(central));
+                Invocation shop = edge(
+                        "shop",
+                        Map.of("CLUSTERJAR_EDGE_REPLICA_OF_PASSWORD", "overridden-secret"),
+                        "--replica-of=" + LOOPBACK + ":" + portOf(central),
+                        "--replica-of-password-file=" + file);
+                Jedis reader = new Jedis(LOOPBACK, portOf(shop))) {
+            assertThatThrownBy(() -> writer.get("price")).hasMessageContaining("NOAUTH");
+            writer.auth("central-secret");
+            writer.set("price", "5");
+            while (writer.waitReplicas(1, 1000) == 0) {
+                assertThat(shop.err()).isEmpty();
+            }
+
+            assertThat(reader.get("price")).isEqualTo("5");
+            assertThat(central.out() + central.err() + shop.out()).doesNotContain("secret");
+        }
+    }
+
+    @Test
+    void shouldRestoreABackupButNeverOverDataUnlessAsked() throws Exception {
+        Path backup = home.resolve("backup.rdb");
+        try (Invocation old = edge("data", Map.of());
+                Jedis jedis = new Jedis(LOOPBACK, portOf(old))) {
+            jedis.set("price", "5");
+            jedis.save();
+            Files.copy(home.resolve("data/node-1/dump.rdb"), backup);
+            jedis.set("price", "6");
+        }
+        try (Invocation refused = edge("data", Map.of(), "--restore-from=" + backup)) {
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(refused.err()).contains("--restore-replacing");
+        }
+        try (Invocation edge = edge("data", Map.of(), "--restore-replacing=" + backup);
+                Jedis jedis = new Jedis(LOOPBACK, portOf(edge))) {
+            assertThat(jedis.get("price")).isEqualTo("5");
+        }
+    }
+
+    @Test
+    void shouldFailWhenTheDirectoryOrThePortIsInUse() throws Exception {
+        try (Invocation first = edge("data", Map.of())) {
+            String port = Integer.toString(portOf(first));
+
+            assertThat(edge("data", Map.of()).fails(1))
+                    .contains(home.resolve("data").toString());
+            assertThat(edge("other", Map.of(), "--port", port).fails(1)).contains(port);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --port 70000             | --port=70000 is not within 1 to 65535
+            --replica-of central     | --replica-of=central must have the form HOST:PORT
+            --config maxmemry=1      | did you mean maxmemory?
+            --server-version redis-1 | --server-version
+            --pasword-file x         | Did you mean --password-file?
+            """)
+    void shouldNameTheFlagWhenItIsInvalid(String flags, String message) {
+        try (Invocation edge = edge("data", Map.of(), flags.split(" "))) {
+            assertThat(edge.fails(2)).contains(message);
+        }
+    }
+
+    @Test
+    void shouldRequireADirectoryAndAValueInAPasswordVariable() {
+        assertThat(Invocation.start(home, "edge").fails(2)).contains("--directory is required");
+        try (Invocation edge = edge("data", Map.of("CLUSTERJAR_EDGE_PASSWORD", ""))) {
+            assertThat(edge.fails(2)).contains("CLUSTERJAR_EDGE_PASSWORD is empty");
+        }
+    }
+
+    @Test
+    void shouldExplainHowToAddChronicleWhenItIsMissing() {
+        try (Invocation edge = edge("data", Map.of(), "--chronicle-entries=100", "--chronicle-average-bytes=10")) {
+            assertThat(edge.fails(1)).contains("io.clusterjar:clusterjar-chronicle", Main.class.getName() + " edge");
+        }
+        assertThat(home.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void shouldOfferEveryOptionOfTheTable() {
+        String help = Invocation.start(home, "edge", "--help").succeeds();
+
+        assertThat(EdgeOptions.ALL).allSatisfy(option -> assertThat(help).containsPattern(option.flag() + "[=\\s]"));
+    }
+
+    private Invocation edge(String directory, Map<String, String> variables, String... flags) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.put("CLUSTERJAR_HOME", home.toString());
+        List<String> args = new ArrayList<>(
+                List.of("edge", "--directory", home.resolve(directory).toString()));
+        args.addAll(List.of(flags));
+        return Invocation.start(environment, args.toArray(String[]::new));
+    }
+
+    private static int portOf(Invocation edge) throws InterruptedException {
+        Matcher address = Pattern.compile("Listening on 127.0.0.1:(\\d+)")
+                .matcher(edge.awaitOutput("Ctrl-C").out());
+        assertThat(address.find()).as(edge.out()).isTrue();
+        return Integer.parseInt(address.group(1));
+    }
+}
