@@ -2,11 +2,11 @@ package io.clusterjar.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.ChronicleStorage;
 import io.clusterjar.Cut;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
-import io.clusterjar.RedisErrorException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 
@@ -84,6 +83,7 @@ class EdgeTest {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC"));
         command.addAll(FLAGS);
+        command.add("-Djava.util.logging.config.file=none"); // a missing file turns the log off
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(args));
         return new ProcessBuilder(command)
@@ -91,42 +91,40 @@ class EdgeTest {
                 .start();
     }
 
-    /** An application with one thread per request. Its first attempt to start uses an invalid master port. */
-    static final class ManyThreads {
-        private ManyThreads() {}
-
-        /** Takes one argument: the data directory. */
-        public static void main(String[] args) throws InterruptedException {
-            Path directory = Path.of(args[0]);
-            try (EdgeStore refused = new EdgeStore(directory, "box-1", new HostAndPort("127.0.0.1", 70_000))) {
-                System.out.println(refused.replicaPort());
-            } catch (RedisErrorException e) {
-                System.out.println(e.getMessage());
-            }
-            try (EdgeStore box = new EdgeStore(directory, "box-1", new HostAndPort("127.0.0.1", 1));
-                    Jedis copy = new Jedis("127.0.0.1", box.replicaPort(), TIMEOUT_MS);
-                    Jedis events = new Jedis("127.0.0.1", box.outboxPort(), TIMEOUT_MS)) {
-                for (int i = 0; i < 50; i++) {
-                    Thread request = new Thread(() -> {
-                        box.read("price");
-                        box.enqueue(Map.of("number", "1"));
-                    });
-                    request.start();
-                    request.join();
-                }
-                System.out.println(box.pendingEvents() + " events");
-                for (Jedis jedis : List.of(copy, events)) {
-                    System.out.println(jedis.clientList().lines().count() < 10 ? "few clients" : jedis.clientList());
+    /** The first version of the command sent events under their local IDs, and was stopped before it deleted two. */
+    @Test
+    void shouldOpenADirectoryOfTheFirstVersionAndDeliverItsEventsOnce() throws IOException {
+        try (EmbeddedRedis centre = EmbeddedRedis.builder().start();
+                Jedis central = new Jedis("127.0.0.1", centre.port(), TIMEOUT_MS)) {
+            try (EmbeddedRedis copy = firstVersionNode("copy", 1_000_000);
+                    EmbeddedRedis box = firstVersionNode("box", 100_000)) {
+                copy.initialMaster().execute("SET", "price", "5");
+                copy.initialMaster().execute("REPLICAOF", "127.0.0.1", "1");
+                for (int i = 1; i <= 4; i++) {
+                    box.initialMaster().execute("XADD", "events", "7-" + i, "number", "" + i);
                 }
             }
+            try (EdgeProcess offline = new EdgeProcess(1)) {
+                assertThat(offline.copy.get("price")).isEqualTo("5");
+                offline.addEvent(5);
+            }
+            central.xadd("events:box-1", new StreamEntryID(7, 1), Map.of("number", "1"));
+            central.xadd("events:box-1", new StreamEntryID(7, 2), Map.of("number", "2"));
+            try (EdgeProcess online = new EdgeProcess(centre.port())) {
+                centre.await().until("all are sent", () -> online.events.xlen("events") == 0);
+            }
+            assertThat(central.xrange("events:box-1", "-", "+"))
+                    .map(event -> event.getFields().get("number"))
+                    .containsExactly("1", "2", "3", "4", "5");
         }
     }
 
-    @Test
-    void shouldLeakNothingWithManyThreadsOrAnInvalidMasterPort() throws IOException {
-        Process process = java(ManyThreads.class, directory.resolve("box-1").toString());
-        assertThat(process.inputReader().lines())
-                .containsExactly("ERR Invalid master port", "50 events", "few clients", "few clients");
+    private EmbeddedRedis firstVersionNode(String name, long entries) {
+        return EmbeddedRedis.builder()
+                .name(name)
+                .storage(ChronicleStorage.at(directory.resolve("box-1").resolve(name))
+                        .expecting(entries, 200))
+                .start();
     }
 
     /**

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import redis.clients.jedis.StreamEntryID;
 @Tag("once")
 @Isolated
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The real servers do not run on Windows")
+@ExtendWith(QuietEdgeLog.class)
 class EdgeVersionsTest {
     private static final int TIMEOUT_MS = 60_000;
     private static final long EXPIRY_MS = 4_102_444_800_000L;
@@ -76,7 +78,7 @@ class EdgeVersionsTest {
         try (Jedis replica = new Jedis("127.0.0.1", ports.get(0), TIMEOUT_MS);
                 Jedis outbox = new Jedis("127.0.0.1", ports.get(1), TIMEOUT_MS)) {
             write(master, "live", fieldTtls);
-            outbox.xadd(EdgeStore.EVENTS, StreamEntryID.NEW_ENTRY, Map.of("number", "1"));
+            outbox.xadd("events", StreamEntryID.NEW_ENTRY, Map.of("number", "1"));
             master.deployment().await().until("the event is replicated back", () -> replica.xlen("events:box") == 1);
 
             for (String prefix : List.of("snapshot", "live")) {

@@ -59,8 +59,12 @@ class OutboxTest {
         try (EdgeRedis edge =
                 EdgeRedis.builder(directory).outbox(central, "events:shop-1").start()) {
             edge.outbox().add(Map.of("item", "tea", "cents", "250"));
+        }
+        try (EdgeRedis edge =
+                EdgeRedis.builder(directory).outbox(central, "events:shop-1").start()) {
             drain(edge);
         }
+        assertThat(master.execute("XLEN", "events:shop-1")).isEqualTo(1L);
         assertThat(master.execute("XRANGE", "events:shop-1", "-", "+").toString())
                 .contains("item, tea", "cents, 250");
     }
