@@ -60,6 +60,7 @@ public final class ServerConfig {
     /** If true, unsupported parameters are accepted. */
     private boolean lenient;
 
+    private boolean verifiesMasterId;
     private boolean changedProfile;
     private int changeIndex; // index of the parameter being changed, for the error reply
 
@@ -86,6 +87,7 @@ public final class ServerConfig {
         latin1Values = other.latin1Values;
         injectedBug = other.injectedBug;
         lenient = other.lenient;
+        verifiesMasterId = other.verifiesMasterId;
         changedProfile = other.changedProfile;
         imported = other.imported;
     }
@@ -150,6 +152,7 @@ public final class ServerConfig {
         converted.workingDirectory = workingDirectory;
         converted.latin1Values = latin1Values;
         converted.injectedBug = injectedBug;
+        converted.verifiesMasterId = verifiesMasterId;
         return converted;
     }
 
@@ -167,6 +170,7 @@ public final class ServerConfig {
                 && imported.hasSameEffect(other.imported)
                 && commandRenames.equals(other.commandRenames)
                 && Objects.equals(filePath, other.filePath)
+                && verifiesMasterId == other.verifiesMasterId
                 && injectedBug == other.injectedBug;
     }
 
@@ -183,6 +187,18 @@ public final class ServerConfig {
         System.arraycopy(other.texts, 0, texts, 0, texts.length);
         users = other.users;
         affected.forEach(Listener::run);
+    }
+
+    /**
+     * Makes a cluster replica check its master's node ID before it synchronises. Redis does not, and so copies the empty
+     * dataset of a node that has replaced the master at its address.
+     */
+    public void verifyMasterId() {
+        verifiesMasterId = true;
+    }
+
+    public boolean verifiesMasterId() {
+        return verifiesMasterId;
     }
 
     /** Injects a bug. For this project's tests only. */

@@ -9,6 +9,7 @@ import io.clusterjar.engine.cluster.SlotDataCommands;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.dump.DumpCommands;
 import io.clusterjar.engine.command.generic.GenericCommands;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.BlockedClients;
@@ -178,6 +179,12 @@ final class NodeParts {
         }
         if (agent == null && profile.has(ClusterFeature.STANDALONE_REDIRECTS)) {
             engine.conditions().setCheck(CommandCheck.Stage.SLOTS, new MasterRedirects(replication));
+        }
+        if (agent != null && config.verifiesMasterId()) {
+            replication.commands().expectMasterId(() -> {
+                KnownNode master = agent.state().myself().master();
+                return master == null ? null : master.id();
+            });
         }
         if (agent != null && profile.has(ClusterFeature.SHUTDOWN_FAILOVER)) {
             replication

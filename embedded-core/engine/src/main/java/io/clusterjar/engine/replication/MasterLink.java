@@ -76,6 +76,11 @@ final class MasterLink implements StreamHandler {
             return null;
         }
 
+        /** Returns the cluster node ID that the master must have, or null to accept any server at its address. */
+        default @Nullable String expectedMasterId() {
+            return null;
+        }
+
         /** Returns the replication ID for {@code PSYNC}, or {@code ?}. */
         String replicationId();
 
@@ -390,6 +395,9 @@ final class MasterLink implements StreamHandler {
             String[] args = user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
             request(this::onAuthReply, args);
         }
+        if (owner.expectedMasterId() != null) {
+            request(this::onMasterIdReply, "CLUSTER", "MYID");
+        }
         Consumer<RespValue> ignore = option -> {}; // an old master may not know these options
         request(ignore, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
         String ip = owner.config().text(ConfigKey.REPLICA_ANNOUNCE_IP);
@@ -433,6 +441,13 @@ final class MasterLink implements StreamHandler {
     private void onAuthReply(RespValue reply) {
         if (reply instanceof RespValue.ErrorReply) {
             drop(AUTH_FAILED + text(reply));
+        }
+    }
+
+    private void onMasterIdReply(RespValue reply) {
+        String expected = owner.expectedMasterId();
+        if (reply instanceof RespValue.Bulk id && !id.text().equals(expected)) {
+            drop("The node at " + master + " is no longer my master " + expected + ". Keeping my data");
         }
     }
 

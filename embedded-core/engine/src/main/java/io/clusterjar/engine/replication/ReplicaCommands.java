@@ -31,6 +31,7 @@ public final class ReplicaCommands {
     private final Map<Connection, Waiter> waiting = new LinkedHashMap<>();
 
     private @Nullable Supplier<String> ownNodeId;
+    private @Nullable Supplier<@Nullable String> masterNodeId;
     private Predicate<String> isKnownNode = id -> false;
 
     ReplicaCommands(Replication replication, BlockedClients blockedClients) {
@@ -42,6 +43,16 @@ public final class ReplicaCommands {
     public void exchangeNodeIds(Supplier<String> own, Predicate<String> known) {
         ownNodeId = own;
         isKnownNode = known;
+    }
+
+    /** Makes this node, as a replica, synchronise only with a server that has the given cluster node ID. */
+    public void expectMasterId(Supplier<@Nullable String> id) {
+        masterNodeId = id;
+    }
+
+    @Nullable
+    String expectedMasterId() {
+        return masterNodeId == null ? null : masterNodeId.get();
     }
 
     /** Returns the node ID to send to the master, or null. */

@@ -513,4 +513,9 @@ final class ReplicaRole implements MasterLink.Owner {
     public @Nullable String clusterNodeId() {
         return replication.commands().ownNodeId();
     }
+
+    @Override
+    public @Nullable String expectedMasterId() {
+        return replication.commands().expectedMasterId();
+    }
 }
