@@ -36,6 +36,8 @@ module io.clusterjar.core {
             io.clusterjar.edge;
     exports io.clusterjar.internal.launch to
             io.clusterjar.edge;
+    exports io.clusterjar.internal.process to
+            io.clusterjar.edge;
     exports io.clusterjar.internal.reshard to
             io.clusterjar.edge;
     exports io.clusterjar.internal.settings to

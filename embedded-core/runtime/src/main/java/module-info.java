@@ -22,7 +22,8 @@ module io.clusterjar.runtime {
             io.clusterjar.edge,
             io.clusterjar.server;
     exports io.clusterjar.runtime.simthread to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
     exports io.clusterjar.runtime.tls to
             io.clusterjar.core,
             io.clusterjar.edge;

@@ -2,6 +2,8 @@ package io.clusterjar.edge;
 
 import io.clusterjar.edge.internal.backup.Backup;
 import io.clusterjar.edge.internal.client.SessionPool;
+import io.clusterjar.edge.internal.cluster.ClusterMember;
+import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
@@ -24,6 +26,7 @@ public final class EdgeRedis implements AutoCloseable {
     private final Machine machine;
     private final EdgeClient client;
     private final @Nullable Outbox outbox;
+    private volatile @Nullable ClusterMember member;
 
     /** Starts the subsystems. If one fails, it closes the machine. */
     EdgeRedis(Machine machine, @Nullable OutboxSettings outboxSettings) {
@@ -96,13 +99,57 @@ public final class EdgeRedis implements AutoCloseable {
         return outbox;
     }
 
+    /**
+     * Gives a new machine of the cluster its share of the slots and replicas, and returns when they have moved. Start
+     * that machine first, with peers that list it and the existing machines. Clients keep working meanwhile. Run one
+     * such call at a time. After a failure, call it again to continue.
+     *
+     * @param peer the machine's {@code host:port}
+     * @throws io.clusterjar.ClusterjarException if a machine is unreachable, or a stage takes over two minutes
+     * @throws IllegalStateException if this machine has no peers
+     */
+    public void addMachine(String peer) {
+        member("addMachine").resize(peer, true);
+    }
+
+    /**
+     * Moves the slots and replicas of a machine to the others, and makes the cluster forget it. The machine can be this
+     * one, or one that is down and whose masters have failed over. Afterwards, stop it and take it off the peers. The
+     * conditions of {@link #addMachine} apply.
+     */
+    public void removeMachine(String peer) {
+        member("removeMachine").resize(peer, false);
+    }
+
+    /** Starts to take part in a cluster. The member closes first, so the client works during the handover. */
+    EdgeRedis join(ClusterSettings cluster, boolean shared) {
+        try {
+            ClusterMember started = new ClusterMember(machine, cluster, machine.monitor(), shared);
+            machine.closeLater(started).start();
+            member = started;
+            return this;
+        } catch (RuntimeException | Error e) {
+            machine.closeAfter(e);
+            throw e;
+        }
+    }
+
+    ClusterMember member(String operation) {
+        ClusterMember current = member;
+        if (current == null) {
+            throw new IllegalStateException(operation + " needs a cluster, but " + machine.name() + " has no peers");
+        }
+        return current;
+    }
+
     Machine machine() {
         return machine;
     }
 
     /**
-     * Flushes the data to disk, stops the nodes and releases the directory. A shutdown hook calls it when the JVM
-     * exits, as on SIGTERM. Further calls have no effect.
+     * In a cluster, first fails the masters over to other machines, for at most 15 seconds. Then flushes the data to
+     * disk, stops the nodes and releases the directory. A shutdown hook calls it when the JVM exits, as on SIGTERM.
+     * Further calls have no effect.
      */
     @Override
     public void close() {

@@ -4,6 +4,8 @@ import io.clusterjar.ChronicleStorage;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Storage;
 import io.clusterjar.edge.internal.backup.Restore;
+import io.clusterjar.edge.internal.cluster.ClusterLauncher;
+import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.edge.internal.machine.TlsFiles;
@@ -11,8 +13,10 @@ import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import io.clusterjar.edge.internal.outbox.OutboxOptions;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.Address;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +47,10 @@ public final class EdgeRedisBuilder {
     private @Nullable Path aclFile;
     private @Nullable Restore restore;
     private @Nullable UpstreamSettings upstream;
+    private List<Address> peers = List.of();
+    private int machines;
+    private @Nullable Integer replicas;
+    private int minReplicasToWrite;
 
     EdgeRedisBuilder(Path directory) {
         this.directory = directory;
@@ -231,10 +239,88 @@ public final class EdgeRedisBuilder {
         return this;
     }
 
+    /**
+     * Makes this machine part of a Redis Cluster. Every machine gets the same peers, including itself, each as {@code
+     * host:port} with the {@link #port(int)} of that machine. A machine runs {@code 1 + replicas} nodes on consecutive
+     * ports, and their cluster bus on the ports 10000 above.
+     *
+     * <p>{@link #start()} does not wait for the other machines. The cluster forms once all of them are reachable.
+     * {@code cluster-node-timeout} defaults to 5 seconds, and replica migration is off.
+     */
+    public EdgeRedisBuilder peers(String... peers) {
+        if (Objects.requireNonNull(peers, "peers").length == 0) {
+            throw new IllegalArgumentException("peers needs at least one address");
+        }
+        this.peers = Arrays.stream(peers).map(ClusterSettings::parse).toList();
+        machines = peers.length;
+        return this;
+    }
+
+    /**
+     * Like {@link #peers(String...)}, with one DNS name that resolves to all machines.
+     *
+     * @param nameAndPort such as {@code redis.shop.local:6379}. It is resolved again while the machine runs.
+     * @param machines the number of machines. The cluster does not form while the name resolves to fewer.
+     */
+    public EdgeRedisBuilder peers(String nameAndPort, int machines) {
+        peers = List.of(ClusterSettings.parse(nameAndPort));
+        this.machines = machines;
+        return this;
+    }
+
+    /**
+     * Sets the number of replicas of each master in a cluster. The default is 1. It must be less than the number of
+     * machines, equal on all of them, and cannot change for an existing directory.
+     */
+    public EdgeRedisBuilder replicas(int replicas) {
+        if (replicas < 0) {
+            throw new IllegalArgumentException("replicas=" + replicas + " must be 0 or more");
+        }
+        this.replicas = replicas;
+        return this;
+    }
+
+    /**
+     * Makes a master of a cluster reject writes while fewer replicas are connected, as {@code min-replicas-to-write}
+     * does. The default is 0. It does not make replication synchronous.
+     */
+    public EdgeRedisBuilder minReplicasToWrite(int replicas) {
+        if (replicas < 0) {
+            throw new IllegalArgumentException("minReplicasToWrite=" + replicas + " must be 0 or more");
+        }
+        minReplicasToWrite = replicas;
+        return this;
+    }
+
+    /** Returns null for a machine on its own. */
+    @Nullable
+    ClusterSettings clusterSettings() {
+        if (peers.isEmpty()) {
+            if (replicas != null || minReplicasToWrite > 0) {
+                throw new IllegalArgumentException("replicas and minReplicasToWrite need peers");
+            }
+            return null;
+        }
+        if (restore != null || upstream != null) {
+            throw new IllegalArgumentException((restore != null ? "A restore" : "replicaOf")
+                    + " is not possible in a cluster. Remove it, or the peers");
+        }
+        return new ClusterSettings(peers, machines, replicas == null ? 1 : replicas, minReplicasToWrite);
+    }
+
     MachineSettings settings() {
+        return settings(name, directory);
+    }
+
+    /** Returns the settings of one machine of an {@link EdgeSite}. */
+    MachineSettings siteSettings(int index) {
+        return settings(name + "-" + index, directory.resolve("machine-" + index));
+    }
+
+    private MachineSettings settings(String machineName, Path machineDirectory) {
         return new MachineSettings(
-                name,
-                directory,
+                machineName,
+                machineDirectory,
                 storage,
                 bind,
                 port,
@@ -249,13 +335,21 @@ public final class EdgeRedisBuilder {
     }
 
     /**
-     * Starts the node, and returns once it has loaded its data.
+     * Starts the nodes, and returns once they have loaded their data.
      *
      * @throws IllegalArgumentException if the options are invalid or unsafe
      * @throws io.clusterjar.StartFailedException if the directory or the port is in use, or the data cannot be loaded
      */
     public EdgeRedis start() {
-        OutboxSettings outboxSettings = outbox.settings();
-        return new EdgeRedis(MachineLauncher.start(settings(), this::runRestore), outboxSettings);
+        OutboxSettings outboxSettings = outboxSettings();
+        ClusterSettings cluster = clusterSettings();
+        return cluster == null
+                ? new EdgeRedis(MachineLauncher.start(settings(), this::runRestore), outboxSettings)
+                : new EdgeRedis(ClusterLauncher.start(settings(), cluster), outboxSettings).join(cluster, false);
+    }
+
+    @Nullable
+    OutboxSettings outboxSettings() {
+        return outbox.settings();
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param slots the slot ranges, in order
  * @param openSlots true if a slot is migrating or importing
  */
-record ClusterNodesEntry(
+public record ClusterNodesEntry(
         String id,
         Address address,
         List<String> flags,
@@ -32,7 +32,7 @@ record ClusterNodesEntry(
      *
      * @param server the queried server, whose host is used if the node does not know its own
      */
-    static List<ClusterNodesEntry> parseAll(Address server, String nodes) {
+    public static List<ClusterNodesEntry> parseAll(Address server, String nodes) {
         return nodes.lines()
                 .filter(line -> !line.isBlank())
                 .map(line -> parse(server, line.split(" ")))
@@ -74,11 +74,11 @@ record ClusterNodesEntry(
         return new SlotSpan(first, dash < 0 ? first : Integer.parseInt(text.substring(dash + 1)));
     }
 
-    boolean hasFlag(String flag) {
+    public boolean hasFlag(String flag) {
         return flags.contains(flag);
     }
 
-    boolean isMaster() {
+    public boolean isMaster() {
         return masterId.equals("-");
     }
 }

@@ -56,7 +56,7 @@ public final class SlotBalancer {
      *
      * @param weights a non-negative weight per owner; at least one must be positive
      */
-    static List<Move> balance(List<SlotSet> owned, double[] weights) {
+    public static List<Move> balance(List<SlotSet> owned, double[] weights) {
         int[] surplus = surplus(owned, weights);
         List<Move> moves = new ArrayList<>();
         int to = 0;
@@ -75,7 +75,7 @@ public final class SlotBalancer {
     }
 
     /** Distributes all slots of one owner, preferring the owners with the fewest slots. */
-    static List<Move> drain(List<SlotSet> owned, int from) {
+    public static List<Move> drain(List<SlotSet> owned, int from) {
         int[] received = new int[owned.size()];
         for (int left = owned.get(from).count(); left > 0; left--) {
             int smallest = from == 0 ? 1 : 0;

@@ -27,6 +27,7 @@ public final class NodeSettings {
     private @Nullable String tlsCertificate;
 
     private @Nullable Consumer<Resolved> production;
+    private final List<Consumer<Resolved>> completions = new ArrayList<>(0);
 
     /**
      * Configures the nodes as servers of an edge machine. The files then determine the addresses and the master, and no
@@ -36,6 +37,11 @@ public final class NodeSettings {
      */
     public void useInProduction(Consumer<Resolved> completion) {
         production = completion;
+    }
+
+    /** Adds defaults and checks that apply to the merged settings, after those of production. */
+    public void addCompletion(Consumer<Resolved> completion) {
+        completions.add(completion);
     }
 
     public boolean isProduction() {
@@ -163,10 +169,13 @@ public final class NodeSettings {
             return openUsers;
         }
 
-        /** Applies the completion of {@link #useInProduction}, if there is one. */
+        /** Applies the completion of {@link #useInProduction}, if there is one, and the added ones. */
         public void completeForProduction() {
             if (production != null) {
                 production.accept(this);
+            }
+            for (Consumer<Resolved> completion : completions) {
+                completion.accept(this);
             }
         }
 

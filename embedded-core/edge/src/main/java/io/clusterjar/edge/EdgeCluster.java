@@ -1,0 +1,31 @@
+package io.clusterjar.edge;
+
+import io.clusterjar.edge.internal.cluster.ClusterMember;
+import java.util.Objects;
+
+/**
+ * Changes the machines of a running cluster from a process that is not one of them.
+ *
+ * @since 0.2.0
+ */
+public final class EdgeCluster {
+    private EdgeCluster() {}
+
+    /**
+     * Does what {@link EdgeRedis#addMachine} does.
+     *
+     * @param member a running machine of the cluster, with a login that all machines accept
+     */
+    public static void addMachine(Upstream member, String peer) {
+        ClusterMember.resize(Objects.requireNonNull(member, "member").settings(), peer, true);
+    }
+
+    /**
+     * Does what {@link EdgeRedis#removeMachine} does.
+     *
+     * @param member a running machine of the cluster, with a login that all machines accept
+     */
+    public static void removeMachine(Upstream member, String peer) {
+        ClusterMember.resize(Objects.requireNonNull(member, "member").settings(), peer, false);
+    }
+}

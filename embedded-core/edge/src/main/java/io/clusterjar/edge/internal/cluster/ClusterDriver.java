@@ -1,0 +1,199 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.deployment.Server;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Observes, plans and executes the steps for one machine's nodes. Used by one thread at a time. */
+final class ClusterDriver {
+    /** The longest time that closing a machine waits for its masters to fail over. */
+    static final Duration HANDOVER_LIMIT = Duration.ofSeconds(15);
+
+    private static final long IDLE_PERIOD_MS = 1000;
+    private static final long BUSY_PERIOD_MS = 100;
+    private static final long HANDOVER_PERIOD_MS = 20;
+    /** The time for which a state without progress is still polled often. */
+    private static final long BUSY_LIMIT_MS = 5000;
+
+    private static final long RETRY_MS = 1000;
+    /** Redis abandons a manual failover after five seconds. */
+    private static final long FAILOVER_RETRY_MS = 6000;
+
+    /** Receives what the driver does. */
+    interface Listener {
+        void onStep(Server node, String text, boolean warning);
+
+        /** Called after each round with what keeps the cluster from its placement, or an empty string. */
+        void onState(String pending);
+    }
+
+    private final ClusterSettings settings;
+    private final List<Server> nodes;
+    private final NodeAccess access;
+    private final Listener listener;
+    private final Observer observer;
+    private final long nodeTimeoutMs;
+    /** The time before which a step is not repeated. */
+    private final Map<String, Long> retryAtMs = new HashMap<>();
+    /** The time from which each replica of this machine has been seen as one, by node ID. */
+    private final Map<String, Long> replicaSinceMs = new HashMap<>();
+
+    private @Nullable Address own;
+    private String pending = "starting";
+    private long changedAtMs;
+
+    ClusterDriver(ClusterSettings settings, List<Server> nodes, NodeAccess access, Listener listener) {
+        this.settings = settings;
+        this.nodes = nodes;
+        this.access = access;
+        this.listener = listener;
+        observer = new Observer(settings, access);
+        nodeTimeoutMs = Long.parseLong(nodes.get(0).managedNode().initialParameter("cluster-node-timeout"));
+    }
+
+    /** Runs one round, and returns the time until the next. */
+    long runRound() throws InterruptedException {
+        if (!mark(Peer.State.ACTIVE)) {
+            listener.onState("this machine was removed from the cluster");
+            return IDLE_PERIOD_MS;
+        }
+        Observation seen = observer.observe(own);
+        Map<Address, Server> local = findOwnNodes(seen);
+        Plan plan = local.isEmpty()
+                ? Plan.waiting("this machine does not answer at any address of the peers"
+                        + (seen.isComplete() ? "" : ": " + Planner.missing(seen)))
+                : Planner.plan(seen, settings.replicas());
+        String failure = execute(plan, local);
+        String state = failure.isEmpty() ? plan.pending() : failure;
+        if (!state.equals(pending)) {
+            pending = state;
+            changedAtMs = access.nowMs();
+        }
+        listener.onState(pending);
+        return !plan.isSettled() && access.nowMs() - changedAtMs < BUSY_LIMIT_MS ? BUSY_PERIOD_MS : IDLE_PERIOD_MS;
+    }
+
+    /** Names the nodes, unless they have a name in a later state. Returns false if this machine was removed. */
+    private boolean mark(Peer.State state) {
+        Marker marker = new Marker(nodes.get(0).clientAddress().port(), nodes.size(), state);
+        boolean removed = false;
+        for (Server node : nodes) {
+            try {
+                if (node.isRunning() && node.administer("CONFIG", "GET", Marker.PARAMETER) instanceof List<?> reply) {
+                    Marker current = Marker.parse(String.valueOf(reply.get(1)));
+                    if (current == null || current.state().compareTo(state) < 0) {
+                        var unused = node.administer("CONFIG", "SET", Marker.PARAMETER, marker.toString());
+                    }
+                    removed |= current != null && current.state() == Peer.State.REMOVED;
+                }
+            } catch (IllegalStateException stoppedOrBusy) {
+                continue; // the observation reports this node as missing
+            }
+        }
+        return !removed;
+    }
+
+    /** Recognises this machine among the peers by its node IDs, which needs no knowledge of its interfaces. */
+    private Map<Address, Server> findOwnNodes(Observation seen) {
+        Map<Address, Server> local = new HashMap<>();
+        Set<String> replicas = new HashSet<>();
+        for (Server node : nodes) {
+            NodeReport report = node.isRunning() ? seen.report(node.id()) : null;
+            if (report != null) {
+                local.put(report.address(), node);
+                own = seen.machines().get(seen.machineOf(report.self())).address();
+                if (!report.self().isMaster()) {
+                    replicas.add(report.id());
+                    replicaSinceMs.putIfAbsent(report.id(), access.nowMs());
+                }
+            }
+        }
+        replicaSinceMs.keySet().retainAll(replicas);
+        return local;
+    }
+
+    /** Returns the first failure, or an empty string. */
+    private String execute(Plan plan, Map<Address, Server> local) {
+        for (Step step : plan.steps()) {
+            Server node = local.get(step.node().address());
+            try {
+                if (node != null
+                        && !isTooEarly(step)
+                        && send(step)
+                        && !step.event().isEmpty()) {
+                    listener.onStep(node, step.event(), step.followsLoss());
+                }
+            } catch (IOException e) {
+                return step + " failed: " + e.getMessage();
+            }
+        }
+        return "";
+    }
+
+    /**
+     * Masters do not vote twice about one node within twice the node timeout. A node that took its slots back sooner
+     * could not hand them over again.
+     */
+    private boolean isTooEarly(Step step) {
+        long nowMs = access.nowMs();
+        return step.isManualFailover()
+                && nowMs - replicaSinceMs.getOrDefault(step.node().id(), nowMs) < 2 * nodeTimeoutMs;
+    }
+
+    /** Sends a step and returns true, unless it was sent recently and may still take effect. */
+    private boolean send(Step step) throws IOException {
+        long nowMs = access.nowMs();
+        retryAtMs.values().removeIf(atMs -> atMs <= nowMs);
+        // A replica stands for election at most once in four node timeouts, but each attempt pauses its master.
+        long delayMs = step.isManualFailover()
+                ? 4 * nodeTimeoutMs + FAILOVER_RETRY_MS
+                : step.command().contains("FAILOVER") ? FAILOVER_RETRY_MS : RETRY_MS;
+        String key = step + " " + step.node().id() + " " + step.node().self().epoch();
+        if (retryAtMs.putIfAbsent(key, nowMs + delayMs) != null) {
+            return false;
+        }
+        try {
+            access.require(step.node().address(), step.command().toArray(String[]::new));
+        } catch (IOException e) {
+            retryAtMs.put(key, nowMs + RETRY_MS);
+            throw e;
+        }
+        return true;
+    }
+
+    /**
+     * Fails the masters of this machine over to replicas on other machines.
+     *
+     * @return what did not finish within {@link #HANDOVER_LIMIT}, or an empty string
+     */
+    String handOver() throws InterruptedException {
+        long deadlineMs = access.nowMs() + HANDOVER_LIMIT.toMillis();
+        if (!mark(Peer.State.CLOSING)) {
+            return "";
+        }
+        while (true) {
+            Observation seen = observer.observe(own);
+            Plan plan = findOwnNodes(seen).isEmpty() ? Plan.SETTLED : Handover.plan(seen, Objects.requireNonNull(own));
+            String unfinished = plan.pending();
+            try {
+                for (Step step : plan.steps()) {
+                    send(step);
+                }
+            } catch (IOException e) {
+                unfinished += " (" + e.getMessage() + ")";
+            }
+            if (plan.isSettled() || access.nowMs() >= deadlineMs) {
+                return unfinished;
+            }
+            access.sleep(HANDOVER_PERIOD_MS);
+        }
+    }
+}

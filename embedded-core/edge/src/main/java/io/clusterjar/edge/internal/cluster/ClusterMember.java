@@ -1,0 +1,200 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.machine.Machine;
+import io.clusterjar.edge.internal.machine.UpstreamSettings;
+import io.clusterjar.edge.internal.monitor.Impact;
+import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.TlsSettings;
+import io.clusterjar.internal.client.SocketConnection;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.runtime.Uninterruptibly;
+import io.clusterjar.runtime.tls.TlsContexts;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The part of a machine that takes part in a cluster. It runs the driver on a thread of its own. Thread-safe. */
+public final class ClusterMember implements AutoCloseable {
+    private static final String CONDITION = "cluster";
+    private static final long RETRY_MS = 1000;
+
+    private final Machine machine;
+    private final ClusterSettings settings;
+    private final Monitor monitor;
+    private final Supplier<NodeAccess> accesses;
+    private final NodeAccess access;
+    private final ClusterDriver driver;
+    private final Thread thread;
+    private final CountDownLatch stop = new CountDownLatch(1);
+    private volatile boolean handsOver = true;
+
+    /**
+     * Creates a member.
+     *
+     * @param shared true if all machines are in one deployment
+     */
+    public ClusterMember(Machine machine, ClusterSettings settings, Monitor monitor, boolean shared) {
+        this.machine = machine;
+        this.settings = settings;
+        this.monitor = monitor;
+        accesses = shared ? () -> new SiteAccess(machine.nodes().get(0)) : () -> new SocketAccess(this::options);
+        access = accesses.get();
+        driver = new ClusterDriver(settings, machine.nodes(), access, new Reporter());
+        thread = new Thread(this::run, "clusterjar-" + machine.name() + "-cluster");
+        thread.setDaemon(true);
+    }
+
+    public void start() {
+        monitor.setCondition(CONDITION, Impact.DEGRADED, "looking for the peers");
+        thread.start();
+    }
+
+    private ServerConfig config() {
+        return machine.nodes().get(0).managedNode().definition().config();
+    }
+
+    /** Returns the login with which the nodes replicate. */
+    private List<String> credentials() {
+        return Stream.of(ConfigKey.MASTERUSER, ConfigKey.MASTERAUTH)
+                .map(config()::decodedText)
+                .filter(text -> !text.isEmpty())
+                .toList();
+    }
+
+    private SocketConnection.Options options() {
+        SocketConnection.Tls tls = machine.deployment().usesTls()
+                ? new SocketConnection.Tls(TlsContexts.forClient(outgoingTls()), false)
+                : null;
+        return new SocketConnection.Options(
+                (int) NodeAccess.REPLY_TIMEOUT.toMillis(),
+                SocketAccess.MAX_REPLY_BYTES,
+                new SocketConnection.Login(credentials(), true),
+                tls);
+    }
+
+    private TlsSettings.Outgoing outgoingTls() {
+        ServerConfig config = config();
+        boolean separate = !config.text(ConfigKey.TLS_CLIENT_CERT_FILE).isEmpty();
+        return new TlsSettings.Outgoing(
+                new TlsSettings.KeyFiles(
+                        config.path(separate ? ConfigKey.TLS_CLIENT_CERT_FILE : ConfigKey.TLS_CERT_FILE),
+                        config.path(separate ? ConfigKey.TLS_CLIENT_KEY_FILE : ConfigKey.TLS_KEY_FILE),
+                        config.text(separate ? ConfigKey.TLS_CLIENT_KEY_FILE_PASS : ConfigKey.TLS_KEY_FILE_PASS)),
+                config.path(ConfigKey.TLS_CA_CERT_FILE),
+                config.path(ConfigKey.TLS_CA_CERT_DIR));
+    }
+
+    private void run() {
+        try (access) {
+            long pauseMs = 0;
+            while (!stop.await(pauseMs, TimeUnit.MILLISECONDS)) {
+                pauseMs = runRound();
+            }
+            if (handsOver && !machine.deployment().isClosed()) {
+                handOver();
+            }
+        } catch (InterruptedException e) {
+            monitor.setCondition(CONDITION, Impact.NOT_LIVE, "the thread that maintains the cluster was interrupted");
+        }
+    }
+
+    private long runRound() throws InterruptedException {
+        try {
+            return driver.runRound();
+        } catch (RuntimeException | OutOfMemoryError e) { // the thread must outlive an invalid reply or a full heap
+            monitor.setCondition(CONDITION, Impact.DEGRADED, "cannot read the state of the cluster: " + e);
+            return RETRY_MS;
+        }
+    }
+
+    private void handOver() throws InterruptedException {
+        String problem;
+        try {
+            problem = driver.handOver();
+        } catch (RuntimeException e) {
+            problem = e.toString();
+        }
+        if (!problem.isEmpty()) {
+            monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, null, "closes without handing over every master: " + problem);
+        }
+    }
+
+    /** Adds or removes a machine, on the calling thread. */
+    public void resize(String peer, boolean add) {
+        try (NodeAccess own = accesses.get()) {
+            new Resizer(settings, own, credentials()).run(ClusterSettings.parse(peer), add);
+        }
+        monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, (add ? "added" : "removed") + " the machine " + peer);
+    }
+
+    /** Adds or removes a machine from outside the cluster, through the first node of any machine. */
+    public static void resize(UpstreamSettings member, String peer, boolean add) {
+        Address machine = ClusterSettings.parse(peer);
+        Address seed = new Address(member.host(), member.port());
+        SocketConnection.Options options =
+                member.options((int) NodeAccess.REPLY_TIMEOUT.toMillis(), SocketAccess.MAX_REPLY_BYTES);
+        try (NodeAccess access = new SocketAccess(() -> options)) {
+            Marker marker = Marker.read(access, seed);
+            if (marker == null) {
+                throw new IOException("it is not a machine of an edge cluster");
+            }
+            new Resizer(marker.settingsFrom(seed), access, options.login().credentials()).run(machine, add);
+        } catch (IOException e) {
+            throw new ClusterjarException("Cannot reach the cluster at " + member + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns what keeps the cluster from its placement as this machine sees it now, or an empty string. */
+    public String pending() throws InterruptedException {
+        try (NodeAccess own = accesses.get()) {
+            Observation seen = new Observer(settings, own).observe(null);
+            return seen.isComplete() ? Planner.plan(seen, settings.replicas()).pending() : Planner.missing(seen);
+        }
+    }
+
+    /** Makes {@link #close()} leave the masters where they are, for a site that closes as a whole. */
+    public void skipHandover() {
+        handsOver = false;
+    }
+
+    /** Hands the masters over, and ends the thread. */
+    @Override
+    public void close() {
+        stop.countDown();
+        Uninterruptibly.await(thread::join);
+    }
+
+    private final class Reporter implements ClusterDriver.Listener {
+        private boolean settled;
+
+        @Override
+        public void onStep(Server node, String text, boolean warning) {
+            if (warning) {
+                monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, node.name(), text);
+            } else {
+                monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, node.name(), text);
+            }
+        }
+
+        @Override
+        public void onState(String pending) {
+            if (!pending.isEmpty()) {
+                monitor.setCondition(CONDITION, Impact.DEGRADED, pending);
+            } else if (!settled) {
+                monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, "all masters and replicas are in place");
+            }
+            settled = pending.isEmpty();
+            if (settled) {
+                monitor.clearCondition(CONDITION);
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.port.net.Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The options that all machines of a cluster share. Immutable.
+ *
+ * @param peers the first client address of each machine, or one DNS name for all of them
+ * @param machines the number of machines
+ */
+public record ClusterSettings(List<Address> peers, int machines, int replicas, int minReplicasToWrite) {
+    public static final int MAX_MACHINES = 32;
+
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[([0-9a-fA-F:.]+)]|([\\w.-]+)):(\\d{1,5})");
+
+    public ClusterSettings {
+        peers = List.copyOf(peers);
+        if (machines < 1 || machines > MAX_MACHINES) {
+            throw new IllegalArgumentException("peers has " + machines + " machines; use 1 to " + MAX_MACHINES);
+        }
+        if (replicas >= machines) {
+            throw new IllegalArgumentException("replicas=" + replicas + " needs at least " + (replicas + 1L)
+                    + " machines, because a master and its replicas never share one, but peers has " + machines);
+        }
+        if (minReplicasToWrite > replicas) {
+            throw new IllegalArgumentException("minReplicasToWrite=" + minReplicasToWrite + " exceeds replicas="
+                    + replicas + ", so every write would fail");
+        }
+        for (int i = 0; i < peers.size(); i++) {
+            checkPorts(peers.get(i), peers.subList(0, i), replicas);
+        }
+    }
+
+    private static void checkPorts(Address peer, List<Address> others, int replicas) {
+        if (peer.port() + replicas + Address.BUS_PORT_OFFSET > Address.MAX_PORT) {
+            throw new IllegalArgumentException("peer=" + peer.toBracketedString() + " leaves no room for the bus ports,"
+                    + " which are " + Address.BUS_PORT_OFFSET + " above the client ports. Use a lower port");
+        }
+        for (Address other : others) {
+            if (other.host().equalsIgnoreCase(peer.host()) && Math.abs(other.port() - peer.port()) <= replicas) {
+                throw new IllegalArgumentException("peers " + other.toBracketedString() + " and "
+                        + peer.toBracketedString() + " overlap: each machine uses " + (1 + replicas)
+                        + " consecutive ports");
+            }
+        }
+    }
+
+    /** Parses {@code host:port} or {@code [IPv6]:port}. */
+    public static Address parse(String peer) {
+        Matcher matcher =
+                HOST_AND_PORT.matcher(Objects.requireNonNull(peer, "peer").strip());
+        int port = matcher.matches() ? Integer.parseInt(matcher.group(3)) : 0;
+        if (port < 1 || port > Address.MAX_PORT) {
+            throw new IllegalArgumentException("peer=" + peer + " is not host:port, such as 10.0.0.5:6379");
+        }
+        return new Address(matcher.group(1) != null ? matcher.group(1) : matcher.group(2), port);
+    }
+
+    /** Returns the number of nodes on each machine. */
+    public int nodeCount() {
+        return 1 + replicas;
+    }
+
+    /** Returns the addresses to which the peers resolve now, and adds a text to {@code missing} for each failure. */
+    Set<Address> resolve(List<String> missing) {
+        Set<Address> resolved = new LinkedHashSet<>();
+        for (Address peer : peers) {
+            try {
+                InetAddress[] all = InetAddress.getAllByName(peer.host());
+                Arrays.stream(all)
+                        .filter(address -> address.getClass() == all[0].getClass()) // IPv4 or IPv6, not both
+                        .limit(peers.size() < machines ? MAX_MACHINES : 1)
+                        .forEach(address -> resolved.add(new Address(address.getHostAddress(), peer.port())));
+            } catch (UnknownHostException e) {
+                missing.add(peer.host() + " does not resolve");
+            }
+        }
+        return resolved;
+    }
+}

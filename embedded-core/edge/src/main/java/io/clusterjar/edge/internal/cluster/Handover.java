@@ -1,0 +1,67 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.process.ClusterNodesEntry;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Plans the failovers that take the masters off a machine, one at a time. */
+final class Handover {
+    private Handover() {}
+
+    /** Returns a settled plan when no master is left that can be handed over. */
+    static Plan plan(Observation seen, Address from) {
+        List<ClusterNodesEntry> owners = seen.owners();
+        long voters = owners.stream()
+                .filter(owner ->
+                        seen.report(owner.id()) != null || (seen.machineOf(owner) < 0 && !owner.hasFlag("fail")))
+                .count();
+        if (voters <= owners.size() / 2) {
+            return Plan.SETTLED; // no election can be won
+        }
+        Plan plan = isStillKnownAsOwner(seen, from) ? Plan.waiting("all nodes to know the new master") : Plan.SETTLED;
+        for (ClusterNodesEntry master : mastersOn(seen, from)) {
+            List<ClusterNodesEntry> reachable = seen.replicasOf(master.id()).stream()
+                    .filter(replica -> seen.report(replica.id()) != null)
+                    .filter(replica -> accepts(seen.machines().get(seen.machineOf(replica)), from))
+                    .toList();
+            Optional<NodeReport> successor = reachable.stream()
+                    .filter(seen::canBePromoted)
+                    .min(Comparator.comparingInt(replica -> mastersOn(
+                                    seen,
+                                    seen.machines().get(seen.machineOf(replica)).address())
+                            .size()))
+                    .map(replica -> seen.report(replica.id()));
+            String slots = "slots " + master.slots().get(0);
+            if (successor.isPresent()) {
+                return new Plan(
+                        List.of(Step.of(successor.get(), "takes over " + slots, "FAILOVER")),
+                        "the failover of " + slots);
+            } else if (!reachable.isEmpty()) {
+                plan = Plan.waiting("a replica of " + slots + " to be in sync");
+            }
+        }
+        return plan;
+    }
+
+    /** Returns true if a node would still redirect clients to a former master on this machine. */
+    private static boolean isStillKnownAsOwner(Observation seen, Address from) {
+        return seen.machines().stream()
+                .filter(machine -> machine.address().equals(from))
+                .flatMap(machine -> seen.reportsOf(machine).stream())
+                .filter(own -> !own.self().isMaster())
+                .anyMatch(own -> seen.reports().stream().anyMatch(node -> node.knowsOwner(own.id())));
+    }
+
+    private static boolean accepts(Peer machine, Address from) {
+        return machine.state() == Peer.State.ACTIVE && !machine.address().equals(from);
+    }
+
+    static List<ClusterNodesEntry> mastersOn(Observation seen, Address machine) {
+        return seen.owners().stream()
+                .filter(owner -> seen.machineOf(owner) >= 0
+                        && seen.machines().get(seen.machineOf(owner)).address().equals(machine))
+                .toList();
+    }
+}

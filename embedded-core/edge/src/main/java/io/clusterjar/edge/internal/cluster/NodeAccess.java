@@ -1,0 +1,35 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+
+/** The connections and the clock with which one machine reaches all nodes. Used by one thread at a time. */
+interface NodeAccess extends AutoCloseable {
+    /** The longest wait for a reply to a command that does not block. */
+    Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Sends a command, and returns its reply, which can be an error. */
+    Reply call(Address node, Duration timeout, byte[]... command) throws IOException;
+
+    /** Sends a command of text arguments, and throws for an error reply. */
+    default Reply require(Address node, String... command) throws IOException {
+        return SocketConnection.require(command[0], call(node, REPLY_TIMEOUT, utf8(List.of(command))));
+    }
+
+    static byte[][] utf8(List<String> words) {
+        return words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new);
+    }
+
+    /** Returns a monotonic time. */
+    long nowMs();
+
+    void sleep(long durationMs) throws InterruptedException;
+
+    @Override
+    void close();
+}

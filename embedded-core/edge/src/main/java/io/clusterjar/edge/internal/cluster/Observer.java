@@ -1,0 +1,144 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.process.ClusterNodesEntry;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the machines and reads the state of their nodes. Used by one thread at a time. */
+final class Observer {
+    /** The time after which a foreign node is asked again whether it belongs to a machine. */
+    private static final long PROBE_PERIOD_MS = 10_000;
+
+    private static final Comparator<Address> ORDER =
+            Comparator.comparing(Address::host).thenComparingInt(Address::port);
+
+    private final ClusterSettings settings;
+    private final NodeAccess access;
+    /** The machines that are in the cluster but not among the peers. */
+    private final Set<Address> added = new TreeSet<>(ORDER);
+
+    private final Map<String, Long> probedAtMs = new HashMap<>();
+
+    Observer(ClusterSettings settings, NodeAccess access) {
+        this.settings = settings;
+        this.access = access;
+    }
+
+    /**
+     * Reads all nodes.
+     *
+     * @param own the calling machine, or null. It is read last, so that its reports are the most recent.
+     * @throws InterruptedException if the thread is interrupted between two machines
+     */
+    Observation observe(@Nullable Address own) throws InterruptedException {
+        List<String> missing = new ArrayList<>();
+        Set<Address> addresses = new TreeSet<>(ORDER);
+        addresses.addAll(settings.resolve(missing));
+        addresses.addAll(added);
+        if (missing.isEmpty() && addresses.size() < settings.machines()) {
+            missing.add("the peers resolve to " + addresses.size() + " of " + settings.machines() + " machines");
+        }
+        List<Peer> machines = new ArrayList<>();
+        List<NodeReport> reports = new ArrayList<>();
+        for (Address address : addresses.stream()
+                .sorted(Comparator.comparing(each -> each.equals(own)))
+                .toList()) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            Peer machine = read(address, reports, missing);
+            if (machine.state() != Peer.State.REMOVED) {
+                machines.add(machine);
+            }
+        }
+        machines.sort(Comparator.comparing(Peer::address, ORDER));
+        Observation seen = new Observation(machines, reports, missing);
+        return updateAdded(seen, addresses) ? observe(own) : seen;
+    }
+
+    private Peer read(Address first, List<NodeReport> reports, List<String> missing) {
+        Peer.State state = Peer.State.ACTIVE;
+        String problem = null;
+        for (Address node : Peer.at(first, settings.nodeCount(), state).nodes()) {
+            try {
+                Marker marker = Marker.read(access, node);
+                if (marker == null || marker.firstPort() != first.port()) {
+                    throw new IOException("still starting, or not a node of an edge machine on port " + first.port());
+                } else if (marker.nodeCount() != settings.nodeCount()) {
+                    throw new IOException("has replicas=" + (marker.nodeCount() - 1) + ", not " + settings.replicas());
+                } else if (marker.state() == Peer.State.REMOVED) {
+                    return Peer.at(first, settings.nodeCount(), Peer.State.REMOVED);
+                } else if (marker.state() == Peer.State.CLOSING) {
+                    state = Peer.State.CLOSING;
+                }
+                reports.add(report(node));
+            } catch (IOException e) {
+                problem = problem != null ? problem : node.toBracketedString() + " (" + e.getMessage() + ")";
+                if (e instanceof SocketTimeoutException) {
+                    break; // each further node would cost another timeout
+                }
+            }
+        }
+        if (problem != null) {
+            missing.add(problem);
+        }
+        return Peer.at(first, settings.nodeCount(), state);
+    }
+
+    private NodeReport report(Address node) throws IOException {
+        String nodes = access.require(node, "CLUSTER", "NODES").text();
+        String info = access.require(node, "INFO", "replication").text();
+        long keys = Long.parseLong(access.require(node, "DBSIZE").text());
+        String offset = "slave_repl_offset:";
+        return new NodeReport(
+                node,
+                ClusterNodesEntry.parseAll(node, nodes),
+                info.contains("master_link_status:up"),
+                info.lines()
+                        .filter(line -> line.startsWith(offset))
+                        .mapToLong(line -> Long.parseLong(line.substring(offset.length())))
+                        .findFirst()
+                        .orElse(0),
+                keys);
+    }
+
+    /** Follows the machines that join and leave the cluster, and returns true if it has found another. */
+    private boolean updateAdded(Observation seen, Set<Address> known) {
+        List<ClusterNodesEntry> members = seen.members();
+        added.removeIf(machine -> members.stream()
+                .map(seen::machineOf)
+                .noneMatch(index ->
+                        index >= 0 && seen.machines().get(index).address().equals(machine)));
+        long nowMs = access.nowMs();
+        probedAtMs.values().removeIf(thenMs -> nowMs - thenMs > PROBE_PERIOD_MS);
+        boolean found = false;
+        for (ClusterNodesEntry node : members) {
+            if (seen.machineOf(node) < 0
+                    && !node.hasFlag("fail")
+                    && known.size() + added.size() < 2 * ClusterSettings.MAX_MACHINES
+                    && probedAtMs.putIfAbsent(node.id(), nowMs) == null) {
+                Address machine = machineAt(node.address());
+                found |= machine != null && !known.contains(machine) && added.add(machine);
+            }
+        }
+        return found;
+    }
+
+    private @Nullable Address machineAt(Address node) {
+        try {
+            Marker marker = Marker.read(access, node);
+            return marker == null || marker.state() == Peer.State.REMOVED ? null : node.withPort(marker.firstPort());
+        } catch (IOException unreachableOrDenied) {
+            return null; // it stays foreign until the next probe
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.process.ClusterNodesEntry;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the roles of the nodes: each shard has {@code 1 + replicas} copies on different machines, and the masters are
+ * spread evenly. A replica moves by adding a copy first and releasing the old one when the new one is in sync. While
+ * foreign nodes take part, nothing moves.
+ */
+final class Placement {
+    private final Observation seen;
+    private final int copies;
+    private final List<Shard> shards = new ArrayList<>();
+
+    /** A master and its replicas. {@code machines} has the machine of each copy, including planned ones. */
+    private record Shard(ClusterNodesEntry master, List<ClusterNodesEntry> replicas, List<Integer> machines) {
+        int masterMachine() {
+            return machines.get(0);
+        }
+
+        String name() {
+            return "slots " + master.slots().get(0) + (master.slots().size() > 1 ? ", ..." : "");
+        }
+    }
+
+    private Placement(Observation seen, int replicas) {
+        this.seen = seen;
+        copies = 1 + replicas;
+        for (ClusterNodesEntry master : seen.owners()) {
+            List<ClusterNodesEntry> followers = seen.replicasOf(master.id()).stream()
+                    .filter(replica -> seen.machineOf(replica) >= 0 || !replica.hasFlag("fail"))
+                    .toList();
+            List<Integer> machines = new ArrayList<>(List.of(seen.machineOf(master)));
+            followers.forEach(replica -> machines.add(seen.machineOf(replica)));
+            shards.add(new Shard(master, followers, machines));
+        }
+    }
+
+    static Plan plan(Observation seen, int replicas) {
+        return new Placement(seen, replicas).plan();
+    }
+
+    private Plan plan() {
+        if (!haveOneOwnerPerSlot()) {
+            return Plan.waiting("the nodes disagree about the masters");
+        }
+        List<Step> steps = new ArrayList<>();
+        if (!attachStrays(steps)) {
+            return new Plan(steps, "a replica follows a node that is not a master");
+        }
+        addReplicas(steps);
+        if (!steps.isEmpty()) {
+            return new Plan(steps, "replicas are being assigned");
+        }
+        if (seen.members().stream().anyMatch(node -> seen.machineOf(node) >= 0 && seen.report(node.id()) == null)) {
+            return Plan.waiting("a machine is unreachable: " + Planner.missing(seen));
+        }
+        if (seen.hasForeignNodes()) {
+            return Plan.SETTLED;
+        }
+        for (Shard shard : shards) {
+            if (shard.masterMachine() < 0) {
+                return Plan.waiting("the master of " + shard.name() + " has failed");
+            } else if (!shard.replicas().stream().allMatch(seen::canBePromoted)) {
+                return Plan.waiting("a replica of " + shard.name() + " is not in sync");
+            } else if (shard.master().openSlots()) {
+                return Plan.waiting("a slot migration is unfinished");
+            }
+        }
+        if (seen.machines().stream().anyMatch(machine -> machine.state() == Peer.State.CLOSING)) {
+            return Plan.waiting("a machine is closing");
+        }
+        return rearrange();
+    }
+
+    private Plan rearrange() {
+        Optional<Step> move = releaseReplica().or(this::spreadMasters).or(this::makeRoom);
+        if (move.isPresent()) {
+            return new Plan(List.of(move.get()), "masters and replicas are being spread over the machines");
+        }
+        return shards.stream()
+                .filter(this::lacksCopy)
+                .findFirst()
+                .map(shard -> Plan.waiting("no machine has a free node for a replica of " + shard.name()))
+                .orElse(Plan.SETTLED);
+    }
+
+    private boolean haveOneOwnerPerSlot() {
+        SlotSet all = new SlotSet();
+        int claims = 0;
+        for (Shard shard : shards) {
+            SlotSet slots = Observation.slotsOf(shard.master());
+            all.addAll(slots);
+            claims += slots.count();
+        }
+        return claims == Slots.COUNT && all.count() == Slots.COUNT;
+    }
+
+    /** Repairs replicas whose master has no slots, and returns true if there are none. */
+    private boolean attachStrays(List<Step> steps) {
+        boolean none = true;
+        for (NodeReport node : seen.reports()) {
+            String masterId = node.self().masterId();
+            NodeReport master = seen.report(masterId);
+            if (seen.isLost(masterId)) {
+                none = false;
+                if (!node.knowsOwner(masterId)) {
+                    steps.add(release(node));
+                }
+            } else if (master != null && master.self().slots().isEmpty()) {
+                none = false;
+                String next = master.self().masterId();
+                if (master.isEmptyMaster()) {
+                    steps.add(release(node));
+                } else if (shards.stream().anyMatch(shard -> shard.master().id().equals(next))) {
+                    steps.add(Step.of(node, "", "REPLICATE", next));
+                }
+            }
+        }
+        return none;
+    }
+
+    private boolean lacksCopy(Shard shard) {
+        return shard.machines().stream().filter(machine -> machine < 0).count()
+                        + shard.machines().stream()
+                                .filter(machine -> machine >= 0)
+                                .distinct()
+                                .count()
+                < copies;
+    }
+
+    /** Prefers the master of the nearest preceding machine, which gives a new cluster the shape of a ring. */
+    private void addReplicas(List<Step> steps) {
+        int count = seen.machines().size();
+        List<Deque<NodeReport>> free = seen.machines().stream()
+                .<Deque<NodeReport>>map(machine -> new ArrayDeque<>(seen.freeNodes(machine)))
+                .toList();
+        for (int distance = 1; distance < count; distance++) {
+            for (Shard shard : shards) {
+                int machine = (shard.masterMachine() + distance) % count;
+                if (seen.report(shard.master().id()) != null
+                        && lacksCopy(shard)
+                        && !shard.machines().contains(machine)
+                        && !free.get(machine).isEmpty()) {
+                    shard.machines().add(machine);
+                    steps.add(replicate(free.get(machine).remove(), shard));
+                }
+            }
+        }
+    }
+
+    /** Releases a replica that shares a machine with another copy, or that its shard does not need. */
+    private Optional<Step> releaseReplica() {
+        for (Shard shard : shards) {
+            Comparator<ClusterNodesEntry> usefulness = Comparator.comparing(
+                            (ClusterNodesEntry replica) -> sharesMachine(shard, replica))
+                    .thenComparing(replica -> wouldHelp(seen.machineOf(replica)));
+            Optional<ClusterNodesEntry> replica = shard.replicas().stream()
+                    .filter(each -> shard.machines().size() > copies || sharesMachine(shard, each))
+                    .max(usefulness);
+            if (replica.isPresent()) {
+                return replica.map(this::reportOf).map(Placement::release);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean sharesMachine(Shard shard, ClusterNodesEntry replica) {
+        return Collections.frequency(shard.machines(), seen.machineOf(replica)) > 1;
+    }
+
+    /** Returns true if a free node on this machine could become a missing replica. */
+    private boolean wouldHelp(int machine) {
+        return shards.stream()
+                .anyMatch(shard -> lacksCopy(shard) && !shard.machines().contains(machine));
+    }
+
+    /** Copies a shard to a free node that no incomplete shard can use, so that a node elsewhere can be released. */
+    private Optional<Step> makeRoom() {
+        for (int machine = 0; machine < seen.machines().size(); machine++) {
+            List<NodeReport> free = seen.freeNodes(seen.machines().get(machine));
+            for (Shard shard : shards) {
+                if (!free.isEmpty()
+                        && !shard.machines().contains(machine)
+                        && shard.replicas().stream().anyMatch(replica -> wouldHelp(seen.machineOf(replica)))) {
+                    return Optional.of(replicate(free.get(0), shard));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Finds the shortest chain of failovers from a machine with several masters to one with at least two fewer, and
+     * returns the failover at the emptier end. One failover runs at a time, because concurrent elections split the
+     * votes.
+     */
+    private Optional<Step> spreadMasters() {
+        record Chain(int start, int end, @Nullable ClusterNodesEntry first) {}
+        int[] masters = new int[seen.machines().size()];
+        shards.forEach(shard -> masters[shard.masterMachine()]++);
+        Deque<Chain> chains = new ArrayDeque<>();
+        Set<List<Integer>> visited = new HashSet<>();
+        for (int machine = 0; machine < masters.length; machine++) {
+            chains.add(new Chain(machine, machine, null));
+        }
+        for (Chain chain = chains.poll(); chain != null; chain = chains.poll()) {
+            if (chain.first() != null && masters[chain.end()] >= masters[chain.start()] + 2) {
+                return Optional.of(Step.of(reportOf(chain.first()), "takes over to spread the masters", "FAILOVER"));
+            }
+            for (Shard shard : shards) {
+                for (ClusterNodesEntry replica : shard.replicas()) {
+                    if (seen.machineOf(replica) == chain.end()
+                            && visited.add(List.of(chain.start(), shard.masterMachine()))) {
+                        chains.add(new Chain(
+                                chain.start(), shard.masterMachine(), chain.first() == null ? replica : chain.first()));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private NodeReport reportOf(ClusterNodesEntry node) {
+        return Objects.requireNonNull(seen.report(node.id()));
+    }
+
+    private static Step replicate(NodeReport node, Shard shard) {
+        return Step.of(
+                node,
+                "becomes a replica of " + shard.name(),
+                "REPLICATE",
+                shard.master().id());
+    }
+
+    /** The new node ID keeps the node from standing for election with the data of its former shard. */
+    private static Step release(NodeReport replica) {
+        return Step.of(replica, "gives up a copy that is no longer needed", "RESET", "HARD");
+    }
+}

@@ -1,0 +1,172 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.SlotSpan;
+import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.process.ClusterNodesEntry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the next commands from an observation, without I/O and without memory. Machines that observe the same state
+ * derive the same plan, and each executes the steps for its own nodes.
+ *
+ * <p>Slots are assigned only when all nodes of all machines have reported, know each other, and know no owner of those
+ * slots. The machines therefore never found two clusters.
+ */
+final class Planner {
+    private Planner() {}
+
+    static Plan plan(Observation seen, int replicas) {
+        List<NodeReport> joined =
+                seen.reports().stream().filter(NodeReport::knowsCluster).toList();
+        if (joined.isEmpty() && !seen.isComplete()) {
+            return Plan.waiting("the cluster forms once all peers are reachable: " + missing(seen));
+        }
+        NodeReport stranger = findOtherCluster(joined);
+        if (stranger != null) {
+            return Plan.waiting(joined.get(0).address() + " and " + stranger.address()
+                    + " belong to different clusters. Correct the peers, or empty the directory of one machine");
+        }
+        List<Step> epochs = joined.isEmpty() ? firstEpochs(seen) : List.of();
+        if (!epochs.isEmpty()) {
+            return new Plan(epochs, "the cluster is forming");
+        }
+        Plan roles = roles(seen, replicas);
+        List<Step> steps = meetings(seen, joined.isEmpty());
+        if (roles.isSettled() && steps.isEmpty()) {
+            return roles;
+        }
+        steps.addAll(roles.steps());
+        return new Plan(steps, roles.isSettled() ? "nodes are joining" : roles.pending());
+    }
+
+    static String missing(Observation seen) {
+        return String.join("; ", seen.missing());
+    }
+
+    private static Plan roles(Observation seen, int replicas) {
+        Plan recovery = Recovery.plan(seen);
+        if (!recovery.isSettled()) {
+            return recovery;
+        }
+        SlotSet unassigned = new SlotSet();
+        unassigned.set(0, Slots.COUNT - 1);
+        for (NodeReport report : seen.reports()) {
+            report.view().forEach(entry -> unassigned.removeAll(Observation.slotsOf(entry)));
+        }
+        if (unassigned.isEmpty()) {
+            return Placement.plan(seen, replicas);
+        }
+        if (!seen.isComplete()) {
+            return Plan.waiting("slots without a master wait for all peers: " + missing(seen));
+        }
+        return new Plan(allKnowEachOther(seen) ? claims(seen, unassigned) : List.of(), "slots have no master yet");
+    }
+
+    /** Returns a node that no chain of shared node IDs connects with the first, or null. */
+    private static @Nullable NodeReport findOtherCluster(List<NodeReport> joined) {
+        Set<String> ids = new HashSet<>();
+        List<NodeReport> rest = new ArrayList<>(joined);
+        for (int i = 0; i < rest.size(); i++) {
+            if (ids.isEmpty() || rest.get(i).view().stream().anyMatch(entry -> ids.contains(entry.id()))) {
+                rest.remove(i).view().forEach(entry -> ids.add(entry.id()));
+                i = -1;
+            }
+        }
+        return rest.isEmpty() ? null : rest.get(0);
+    }
+
+    /** Gives each new node its own epoch, as {@code redis-cli --cluster create} does. */
+    private static List<Step> firstEpochs(Observation seen) {
+        List<Step> steps = new ArrayList<>();
+        List<NodeReport> nodes = seen.reports();
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i).view().size() == 1 && nodes.get(i).self().epoch() == 0) {
+                steps.add(Step.of(nodes.get(i), "", "SET-CONFIG-EPOCH", i + 1));
+            }
+        }
+        return steps;
+    }
+
+    /**
+     * Introduces the nodes to each other. Two new nodes meet only when founding: they would resolve their equal epochs
+     * without knowing the cluster's, and could then collide with a master that has been replaced.
+     */
+    private static List<Step> meetings(Observation seen, boolean founding) {
+        List<Step> steps = new ArrayList<>();
+        for (NodeReport node : seen.reports()) {
+            for (NodeReport other : seen.reports()) {
+                Address at = other.address();
+                ClusterNodesEntry known = node.entry(other.id());
+                if ((founding || other.knowsCluster())
+                        && (known == null || known.hasFlag("noaddr") || hasMoved(known, at))
+                        && node.view().stream()
+                                .noneMatch(entry -> entry.hasFlag("handshake")
+                                        && entry.address().equals(at))) {
+                    steps.add(Step.of(node, "", "MEET", at.host(), at.port()));
+                }
+            }
+        }
+        return steps;
+    }
+
+    private static boolean hasMoved(ClusterNodesEntry known, Address at) {
+        return (known.hasFlag("fail") || known.hasFlag("fail?"))
+                && !known.address().equals(at);
+    }
+
+    private static boolean allKnowEachOther(Observation seen) {
+        List<NodeReport> nodes = seen.reports();
+        return nodes.stream().allMatch(node -> nodes.stream().allMatch(other -> node.entry(other.id()) != null));
+    }
+
+    /** Gives each machine its equal share of the slots if that is unassigned, and the rest to one more master. */
+    private static List<Step> claims(Observation seen, SlotSet unassigned) {
+        int count = seen.machines().size();
+        List<Step> steps = new ArrayList<>();
+        List<NodeReport> free = new ArrayList<>();
+        seen.machines().forEach(machine -> free.addAll(seen.freeNodes(machine)));
+        int room = count - seen.owners().size();
+        NodeReport last = null;
+        for (int index = 0; index < count && room > 0; index++) {
+            SlotSet share =
+                    SlotSet.of(new SlotSpan(Slots.COUNT * index / count, Slots.COUNT * (index + 1) / count - 1));
+            SlotSet assigned = new SlotSet(share);
+            assigned.removeAll(unassigned);
+            List<NodeReport> own = seen.freeNodes(seen.machines().get(index));
+            if (assigned.isEmpty() && !own.isEmpty()) {
+                last = own.get(0);
+                claim(last, share, steps);
+                free.remove(last);
+                unassigned.removeAll(share);
+                room--;
+            }
+        }
+        if (!unassigned.isEmpty() && last == null) {
+            Stream<NodeReport> owners =
+                    seen.reports().stream().filter(node -> !node.self().slots().isEmpty());
+            Stream.concat(room > 0 ? free.stream() : Stream.empty(), owners)
+                    .findFirst()
+                    .ifPresent(node -> claim(node, unassigned, steps));
+        }
+        return steps;
+    }
+
+    private static void claim(NodeReport node, SlotSet slots, List<Step> steps) {
+        List<Object> arguments = new ArrayList<>(List.of("ADDSLOTSRANGE"));
+        for (SlotSpan range : slots.ranges()) {
+            arguments.add(range.first());
+            arguments.add(range.last());
+        }
+        if (node.self().epoch() == 0) {
+            steps.add(Step.of(node, "", "BUMPEPOCH"));
+        }
+        steps.add(Step.of(node, "becomes the master of " + slots.count() + " empty slots", arguments.toArray()));
+    }
+}

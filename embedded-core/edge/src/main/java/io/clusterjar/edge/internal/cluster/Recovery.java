@@ -1,0 +1,121 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.internal.process.ClusterNodesEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the replacement of lost nodes. Redis does not mark a node as failed if another answers at its address, so a
+ * master that returns without its disk needs a failover from outside.
+ */
+final class Recovery {
+    private final Observation seen;
+    private final List<Step> steps = new ArrayList<>();
+
+    private Recovery(Observation seen) {
+        this.seen = seen;
+    }
+
+    static Plan plan(Observation seen) {
+        Recovery recovery = new Recovery(seen);
+        String pending = "";
+        for (ClusterNodesEntry lost : seen.lostNodes()) {
+            if (recovery.stillOwnsSlots(lost)) {
+                recovery.replace(lost);
+                pending = "the master of slots " + lost.slots().get(0) + " has lost its data"
+                        + (seen.isComplete() ? "" : ", and its replacement may need " + Planner.missing(seen));
+            } else {
+                recovery.forget(lost, "");
+            }
+        }
+        if (pending.isEmpty() && !recovery.steps.isEmpty()) {
+            pending = "former node IDs are being forgotten";
+        }
+        return new Plan(recovery.steps, pending);
+    }
+
+    private boolean stillOwnsSlots(ClusterNodesEntry lost) {
+        SlotSet slots = Observation.slotsOf(lost);
+        for (ClusterNodesEntry other :
+                Stream.concat(seen.owners().stream(), seen.lostNodes().stream()).toList()) {
+            if (other.epoch() > lost.epoch() || (other.epoch() == lost.epoch() && !seen.isLost(other.id()))) {
+                slots.removeAll(Observation.slotsOf(other));
+            }
+        }
+        return !slots.isEmpty();
+    }
+
+    private void replace(ClusterNodesEntry lost) {
+        List<NodeReport> candidates = new ArrayList<>();
+        for (ClusterNodesEntry replica : seen.replicasOf(lost.id())) {
+            NodeReport report = seen.report(replica.id());
+            if (report != null) {
+                candidates.add(report);
+            } else if (seen.machineOf(replica) >= 0 || !replica.hasFlag("fail")) {
+                return; // it may have the only copy
+            }
+        }
+        NodeReport best = mostComplete(candidates);
+        if (best != null && best.keys() > 0) {
+            promote(best, lost);
+            return;
+        }
+        if (!seen.isComplete()) {
+            return; // a former master may have the only copy
+        }
+        for (NodeReport former : seen.reports()) {
+            if (former.keys() > 0 && Observation.overlap(former.self(), lost)) {
+                steps.add(Step.of(former, "keeps its slots, because its successor has lost its data", "BUMPEPOCH"));
+                return;
+            }
+        }
+        if (best != null) {
+            promote(best, lost);
+        } else {
+            forget(lost, "forgets the master of slots " + lost.slots().get(0) + ", of which no copy is left");
+        }
+    }
+
+    /** Compares offsets, or key counts if a replica with data has restarted and lost its offset. */
+    private static @Nullable NodeReport mostComplete(List<NodeReport> replicas) {
+        boolean haveOffsets = replicas.stream().allMatch(node -> node.keys() == 0 || node.offset() > 1);
+        return replicas.stream()
+                .max(Comparator.comparing((NodeReport node) -> node.keys() > 0)
+                        .thenComparingLong(node -> haveOffsets ? node.offset() : node.keys())
+                        .thenComparing(NodeReport::id))
+                .orElse(null);
+    }
+
+    /** Holds an election if one can be won. Otherwise takes over, once no unreachable node can contradict. */
+    private void promote(NodeReport replica, ClusterNodesEntry lost) {
+        long masters = replica.view().stream()
+                .filter(entry -> !entry.slots().isEmpty())
+                .count();
+        long voters = seen.owners().stream()
+                .filter(owner -> replica.knowsOwner(owner.id()))
+                .map(owner -> seen.report(owner.id()))
+                .filter(owner -> owner == null || owner.knowsOwner(lost.id()))
+                .count();
+        String event = "replaces its master, which has lost its data";
+        if (!replica.knowsOwner(lost.id())) {
+            return;
+        } else if (voters > masters / 2) {
+            steps.add(Step.of(replica, event, "FAILOVER", "FORCE"));
+        } else if (seen.isComplete()) {
+            steps.add(Step.of(replica, event, "FAILOVER", "TAKEOVER"));
+        }
+    }
+
+    /** A replica cannot forget its master. It follows the successor by gossip, or else is reset by the placement. */
+    private void forget(ClusterNodesEntry lost, String event) {
+        for (NodeReport node : seen.reports()) {
+            if (node.entry(lost.id()) != null && !node.self().masterId().equals(lost.id())) {
+                steps.add(Step.of(node, event, "FORGET", lost.id()));
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Reaches the nodes over TCP or TLS, with one connection to each. */
+final class SocketAccess implements NodeAccess {
+    static final int MAX_REPLY_BYTES = 64 << 20;
+
+    private final Supplier<SocketConnection.Options> options;
+    private final Map<Address, SocketConnection> connections = new HashMap<>();
+
+    /** Asks for the options at each connection attempt, so that renewed certificates apply. */
+    SocketAccess(Supplier<SocketConnection.Options> options) {
+        this.options = options;
+    }
+
+    @Override
+    public Reply call(Address node, Duration timeout, byte[]... command) throws IOException {
+        SocketConnection connection = connections.remove(node);
+        if (connection == null) {
+            connection = connect(node);
+        }
+        try {
+            connection.setTimeout((int) timeout.toMillis());
+            connection.send(command);
+            Reply reply = connection.receive();
+            connections.put(node, connection);
+            return reply;
+        } catch (IOException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private SocketConnection connect(Address node) throws IOException {
+        try {
+            return new SocketConnection(node.host(), node.port(), options.get());
+        } catch (IllegalArgumentException unreadableCertificate) {
+            throw new IOException(unreadableCertificate.getMessage(), unreadableCertificate);
+        }
+    }
+
+    @Override
+    public long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    @Override
+    public void sleep(long durationMs) throws InterruptedException {
+        Thread.sleep(durationMs);
+    }
+
+    @Override
+    public void close() {
+        connections.values().forEach(SocketConnection::close);
+        connections.clear();
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * Forms and maintains a Redis Cluster on several machines, with Redis' own commands.
+ *
+ * <p>Each machine periodically reads the state of all nodes ({@code Observer}), derives the next commands for the whole
+ * cluster ({@code Planner}), and executes those for its own nodes ({@code ClusterDriver}). No machine leads, and the
+ * only stored state is that of the nodes.
+ */
+@NullMarked
+package io.clusterjar.edge.internal.cluster;
+
+import org.jspecify.annotations.NullMarked;

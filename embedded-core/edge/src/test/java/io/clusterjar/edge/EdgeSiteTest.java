@@ -1,0 +1,54 @@
+package io.clusterjar.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.Fault;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EdgeSiteTest {
+    @TempDir
+    Path directory;
+
+    private EdgeRedisBuilder options() {
+        return EdgeRedis.builder(directory)
+                .bind("10.0.0.1")
+                .port(6379)
+                .password("secret")
+                .peers("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379");
+    }
+
+    @Test
+    void shouldKeepAWriteThroughAPartitionALostDiskAndARestart() {
+        EdgeRedisBuilder options = options();
+        try (EdgeSite site = EdgeSite.start(options)) {
+            site.machine(0).client().waitingForReplicas(1).set("stock", "7");
+
+            Fault partition = site.deployment().network().isolate(site.nodes(0));
+            site.deployment().clock().advance(Duration.ofSeconds(15));
+            assertThat(site.machine(1).client().get("stock")).isEqualTo("7");
+            partition.close();
+            site.awaitPlacement();
+
+            site.nodes(2).forEach(ClusterNode::restartWithoutData);
+            site.awaitPlacement();
+            assertThat(site.machine(2).client().get("stock")).isEqualTo("7");
+
+            site.machine(1).close();
+            assertThat(site.nodes(1)).noneMatch(ClusterNode::isRunning);
+            assertThat(site.deployment().masters()).hasSize(3);
+            assertThat(site.restart(1).client().get("stock")).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void shouldRefuseOptionsWithoutPeers() {
+        assertThatThrownBy(() -> EdgeSite.start(EdgeRedis.builder(directory)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("needs peers");
+    }
+}

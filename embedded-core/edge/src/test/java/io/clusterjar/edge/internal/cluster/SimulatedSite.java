@@ -1,0 +1,227 @@
+package io.clusterjar.edge.internal.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.CrashMode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ServerVersion;
+import io.clusterjar.access.Handles;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.runtime.VirtualTimeRuntime;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** Machines and their drivers in virtual time. Each command of a driver takes a random time, so that rounds overlap. */
+final class SimulatedSite implements AutoCloseable {
+    final EmbeddedCluster cluster;
+    final Random random;
+    final List<String> log = new ArrayList<>();
+
+    private final ClusterSettings all;
+    private final List<ClusterSettings> settings = new ArrayList<>();
+    private final VirtualTimeRuntime runtime;
+    /** Incremented at each stop, which ends the machine's driver. */
+    private final int[] incarnations;
+
+    /** Creates machines that are switched off. The first {@code listed} have each other as peers, the rest all. */
+    SimulatedSite(long seed, int machines, int listed, int replicas, ServerVersion version) {
+        List<Address> peers = IntStream.range(0, machines)
+                .mapToObj(index -> new Address("127.0.0.1", 7000 + index * (1 + replicas)))
+                .toList();
+        all = new ClusterSettings(peers, machines, replicas, 0);
+        for (int index = 0; index < machines; index++) {
+            settings.add(index < listed ? new ClusterSettings(peers.subList(0, listed), listed, replicas, 0) : all);
+        }
+        cluster = ClusterLauncher.siteBuilder(all)
+                .version(version)
+                .config("appendfsync", "always")
+                .port(7000)
+                .startStepped(seed);
+        runtime = VirtualTimeRuntime.of(Handles.deployment(cluster).launcher().runtime());
+        random = new Random(seed);
+        incarnations = new int[machines];
+        cluster.nodes().forEach(ClusterNode::stop);
+    }
+
+    static SimulatedSite formed(int machines, int replicas) {
+        SimulatedSite site = new SimulatedSite(1, machines, machines, replicas, ServerVersion.REDIS_7_2);
+        IntStream.range(0, machines).forEach(machine -> site.start(machine, false));
+        site.awaitPlacement(machines);
+        return site;
+    }
+
+    List<ClusterNode> nodes(int machine) {
+        return cluster.nodes().subList(machine * all.nodeCount(), (machine + 1) * all.nodeCount());
+    }
+
+    int machineOf(ClusterNode node) {
+        return node.index() / all.nodeCount();
+    }
+
+    boolean isUp(int machine) {
+        return nodes(machine).get(0).isRunning();
+    }
+
+    void note(String text) {
+        log.add(runtime.time().nowNs() / 1_000_000 + "ms " + text);
+    }
+
+    void start(int machine, boolean empty) {
+        note("start " + machine + (empty ? " empty" : ""));
+        nodes(machine).forEach(empty ? ClusterNode::restartWithoutData : ClusterNode::restart);
+        NodeAccess access = access(machine);
+        ClusterDriver driver = driver(machine, access);
+        runtime.threads().start("driver-" + machine, () -> {
+            try (access) {
+                while (true) {
+                    access.sleep(driver.runRound());
+                }
+            } catch (InterruptedException stopped) {
+                note("the driver of " + machine + " has ended");
+            }
+        });
+    }
+
+    void crash(int machine, CrashMode mode) {
+        note("crash " + machine + " " + mode);
+        incarnations[machine]++;
+        nodes(machine).forEach(node -> node.crash(mode));
+    }
+
+    /** Closes a machine, and returns what its handover left unfinished. */
+    String close(int machine) throws InterruptedException {
+        note("close " + machine);
+        incarnations[machine]++;
+        try (NodeAccess access = access(machine)) {
+            String unfinished = driver(machine, access).handOver();
+            nodes(machine).forEach(ClusterNode::stop);
+            return unfinished;
+        }
+    }
+
+    void resize(int caller, int machine, boolean add) {
+        try (NodeAccess access = new SiteAccess(Handles.server(nodes(caller).get(0)))) {
+            new Resizer(settings.get(caller), access, List.of()).run(all.peers().get(machine), add);
+        }
+    }
+
+    void run(long durationMs) {
+        runtime.threads().sleep(Duration.ofMillis(durationMs));
+    }
+
+    /** Waits until the running machines have one master each, whose replicas are in sync on other machines. */
+    void awaitPlacement(int masters) {
+        for (int seconds = 0; seconds < 300 && !misplacement(masters).isEmpty(); seconds++) {
+            run(1000);
+        }
+        assertThat(misplacement(masters)).as(this::describe).isEmpty();
+    }
+
+    /** Checks the nodes themselves, independently of the planner. */
+    private String misplacement(int count) {
+        List<ClusterNode> masters = cluster.masters().stream()
+                .filter(node -> !node.slots().isEmpty())
+                .toList();
+        if (masters.size() != count
+                || masters.stream().map(this::machineOf).distinct().count() != count) {
+            return "masters are " + masters;
+        }
+        for (ClusterNode master : masters) {
+            List<ClusterNode> copies = new ArrayList<>(cluster.replicasOf(master));
+            if (copies.size() != all.replicas() || !copies.stream().allMatch(node -> node.isLinkedTo(master))) {
+                return "the replicas of " + master + " are " + copies;
+            }
+            copies.add(master);
+            if (copies.stream().map(this::machineOf).distinct().count() != copies.size()) {
+                return copies + " share a machine";
+            }
+            for (ClusterNode node : copies) {
+                if (!node.isClusterOk() || view(node).lines().count() != (long) count * all.nodeCount()) {
+                    return node + " has the view\n" + view(node);
+                }
+            }
+        }
+        return "";
+    }
+
+    static String view(ClusterNode node) {
+        return String.valueOf(node.execute("CLUSTER", "NODES"));
+    }
+
+    String describe() {
+        StringBuilder text = new StringBuilder(String.join("\n", log));
+        for (ClusterNode node : cluster.nodes()) {
+            text.append('\n')
+                    .append(node)
+                    .append(node.isRunning() ? " keys=" + node.keyCount() + "\n" + view(node) : "");
+        }
+        return text.toString();
+    }
+
+    private ClusterDriver driver(int machine, NodeAccess access) {
+        List<Server> servers = nodes(machine).stream().map(Handles::server).toList();
+        return new ClusterDriver(settings.get(machine), servers, access, new ClusterDriver.Listener() {
+            private String last = "";
+
+            @Override
+            public void onStep(Server node, String text, boolean warning) {
+                note(node.name() + " " + text);
+            }
+
+            @Override
+            public void onState(String pending) {
+                if (!pending.equals(last)) {
+                    note("machine " + machine + ": " + pending);
+                }
+                last = pending;
+            }
+        });
+    }
+
+    private NodeAccess access(int machine) {
+        int incarnation = incarnations[machine];
+        NodeAccess inner = new SiteAccess(Handles.server(nodes(machine).get(0)));
+        return new NodeAccess() {
+            @Override
+            public Reply call(Address node, Duration timeout, byte[]... command) throws IOException {
+                if (random.nextInt(10) == 0) {
+                    run(random.nextInt(100) == 0 ? random.nextInt(2000) : random.nextInt(10));
+                }
+                if (incarnation != incarnations[machine]) {
+                    throw new IOException("the machine has stopped");
+                }
+                return inner.call(node, timeout, command);
+            }
+
+            @Override
+            public long nowMs() {
+                return inner.nowMs();
+            }
+
+            @Override
+            public void sleep(long durationMs) throws InterruptedException {
+                inner.sleep(durationMs);
+                if (incarnation != incarnations[machine]) {
+                    throw new InterruptedException();
+                }
+            }
+
+            @Override
+            public void close() {
+                inner.close();
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}
