@@ -1,0 +1,111 @@
+package io.clusterjar.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.testing.OtherJvm;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.logging.LogManager;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs an edge application in a JVM of its own. */
+@Tag("slow")
+class EdgeProcessTest {
+    private static final String JAVA_HOME = System.getProperty("java.home");
+
+    @TempDir
+    Path directory;
+
+    /** Writes a key and never closes. */
+    static final class Forgetful {
+        private Forgetful() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            LogManager.getLogManager().reset();
+            EdgeRedis edge = EdgeRedis.builder(Path.of(args[0])).start();
+            edge.machine().closeLater(() -> edge.machine().nodes().get(0).execute("SET", "closed", "by the hook"));
+            edge.client().set("k", "v");
+            System.out.println("ready");
+            new CountDownLatch(1).await();
+        }
+    }
+
+    /** Fills the heap with keys, twice. */
+    static final class Greedy {
+        private Greedy() {}
+
+        public static void main(String[] args) {
+            LogManager.getLogManager().reset();
+            try (EdgeRedis edge = EdgeRedis.builder(Path.of(args[0])).start()) {
+                String value = "x".repeat(20_000);
+                for (int round = 0; round < 2; round++) {
+                    int keys = 0;
+                    try {
+                        while (true) {
+                            edge.client().set("key" + keys++, value);
+                        }
+                    } catch (RedisErrorException refused) {
+                        boolean isIntact = keys > 500 && value.equals(edge.client().get("key0"));
+                        System.out.println("refused: " + refused.getMessage().contains("OOM") + " " + isIntact);
+                    }
+                    edge.client().execute("FLUSHALL");
+                }
+                try {
+                    edge.client().execute("SETRANGE", "huge", "400000000", "x");
+                } catch (RedisErrorException refused) {
+                    System.out.println("alone: " + edge.client().incr("counter"));
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldLockTheDirectoryAndCloseWhenTheProcessIsTerminated() throws IOException, InterruptedException {
+        Process process = OtherJvm.start(JAVA_HOME, List.of(), Forgetful.class, directory.toString());
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+            assertThat(output.lines().anyMatch("ready"::equals)).isTrue();
+            assertThatThrownBy(() -> EdgeRedis.builder(directory).start())
+                    .hasMessageContaining("in use by another process");
+
+            assumeTrue(process.supportsNormalTermination(), "needs SIGTERM");
+            process.destroy();
+            process.waitFor();
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
+            assertThat(edge.client().get("k")).isEqualTo("v");
+            assertThat(edge.client().get("closed")).isEqualTo("by the hook");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
+    void shouldRefuseOnlyTheRequestWithoutSystemGcWhenTheHeapIsFull(String collector)
+            throws IOException, InterruptedException {
+        Process process =
+                OtherJvm.start(JAVA_HOME, List.of("-Xmx64m", collector, "-Xlog:gc"), Greedy.class, directory.toString());
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+            List<String> lines = output.lines().toList();
+
+            assertThat(lines).anyMatch(line -> line.contains("Pause")).noneMatch(line -> line.contains("System.gc()"));
+            assertThat(lines)
+                    .filteredOn(line -> !line.contains("[gc"))
+                    .containsSubsequence("refused: true true", "refused: true true", "alone: 1");
+            assertThat(process.waitFor()).isZero();
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+}
