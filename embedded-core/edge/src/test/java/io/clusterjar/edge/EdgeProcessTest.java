@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.LogManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,28 +44,40 @@ class EdgeProcessTest {
 
     /** Fills the heap with keys, twice. */
     static final class Greedy {
+        private static final String VALUE = "x".repeat(20_000);
+
         private Greedy() {}
 
         public static void main(String[] args) {
             LogManager.getLogManager().reset();
             try (EdgeRedis edge = EdgeRedis.builder(Path.of(args[0])).start()) {
-                String value = "x".repeat(20_000);
-                for (int round = 0; round < 2; round++) {
-                    int keys = 0;
-                    try {
-                        while (true) {
-                            edge.client().set("key" + keys++, value);
-                        }
-                    } catch (RedisErrorException refused) {
-                        boolean isIntact = keys > 500 && value.equals(edge.client().get("key0"));
-                        System.out.println("refused: " + refused.getMessage().contains("OOM") + " " + isIntact);
-                    }
-                    edge.client().execute("FLUSHALL");
+                int first = fill(edge, 0);
+                System.out.println("intact: " + VALUE.equals(edge.client().get("key0")));
+                edge.client().execute("FLUSHALL");
+                long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+                int second = 0;
+                while (second < first / 2 && System.nanoTime() - deadlineNs < 0) {
+                    second = fill(edge, second); // refused until the JVM has collected the old keys
                 }
+                System.out.println("refilled: " + (first > 500 && second >= first / 2));
                 try {
                     edge.client().execute("SETRANGE", "huge", "400000000", "x");
                 } catch (RedisErrorException refused) {
-                    System.out.println("alone: " + edge.client().incr("counter"));
+                    System.out.println("alone: " + VALUE.equals(edge.client().get("key0")));
+                }
+            }
+        }
+
+        /** Adds keys until one is refused, and returns the number of keys. */
+        private static int fill(EdgeRedis edge, int from) {
+            for (int keys = from; ; keys++) {
+                try {
+                    edge.client().set("key" + keys, VALUE);
+                } catch (RedisErrorException refused) {
+                    if (!String.valueOf(refused.getMessage()).contains("OOM")) {
+                        throw refused;
+                    }
+                    return keys;
                 }
             }
         }
@@ -94,15 +107,12 @@ class EdgeProcessTest {
     @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
     void shouldRefuseOnlyTheRequestWithoutSystemGcWhenTheHeapIsFull(String collector)
             throws IOException, InterruptedException {
-        Process process =
-                OtherJvm.start(JAVA_HOME, List.of("-Xmx64m", collector, "-Xlog:gc"), Greedy.class, directory.toString());
+        Path log = directory.resolve("gc.log");
+        List<String> options = List.of("-Xmx64m", collector, "-Xloggc:" + log, "-Xlog:all=off:stdout");
+        Process process = OtherJvm.start(JAVA_HOME, options, Greedy.class, directory.resolve("data").toString());
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            List<String> lines = output.lines().toList();
-
-            assertThat(lines).anyMatch(line -> line.contains("Pause")).noneMatch(line -> line.contains("System.gc()"));
-            assertThat(lines)
-                    .filteredOn(line -> !line.contains("[gc"))
-                    .containsSubsequence("refused: true true", "refused: true true", "alone: 1");
+            assertThat(output.lines().toList()).containsSubsequence("intact: true", "refilled: true", "alone: true");
+            assertThat(log).content().contains("Pause").doesNotContain("System.gc()");
             assertThat(process.waitFor()).isZero();
         } finally {
             process.destroyForcibly().waitFor();

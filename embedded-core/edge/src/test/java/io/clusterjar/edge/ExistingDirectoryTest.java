@@ -72,10 +72,21 @@ class ExistingDirectoryTest {
     }
 
     @Tag("slow")
-    @ParameterizedTest
-    @ValueSource(strings = {"no", "yes"})
-    void shouldRefuseChronicleFilesWhenTheOptionIsMissing(String appendOnly) {
-        write(chronicle(appendOnly));
+    @Test
+    void shouldLoadTheAofWhenChronicleIsTurnedOffAndOnAgain() {
+        write(chronicle("yes"));
+
+        assertOpensWhole(EdgeRedis.builder(directory));
+
+        try (EdgeRedis edge = EdgeRedis.builder(directory).chronicle(1000, 100).start()) {
+            assertThat(edge.client().get("starts")).isEqualTo("2");
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void shouldRefuseChronicleFilesWithoutAnAofWhenTheOptionIsMissing() {
+        write(chronicle("no"));
 
         assertThatThrownBy(() -> EdgeRedis.builder(directory).start().close())
                 .isInstanceOf(StartFailedException.class)

@@ -19,6 +19,13 @@ import java.util.function.Consumer;
 final class HeapBudget {
     private static final int KEYS_PERCENT = 70;
     private static final int BUFFERS_PERCENT = 88;
+    /**
+     * The limits without {@link System#gc()}, when garbage in the old generation counts as used. They lie above the
+     * occupancy at which the collectors clean that generation by themselves, so garbage never blocks writes for long.
+     */
+    private static final int KEYS_PERCENT_WITH_GARBAGE = 82;
+
+    private static final int BUFFERS_PERCENT_WITH_GARBAGE = 90;
     private static final int ALLOCATION_DIVISOR = 4;
     /** Divisor of the free space that a node may allocate without another heap check. */
     private static final int CREDIT_DIVISOR = 64;
@@ -138,7 +145,7 @@ final class HeapBudget {
         @Override
         public boolean canAllocate(long bytes) {
             if (bytes > bufferCredit) {
-                long freeBytes = freeFor(bytes, BUFFERS_PERCENT);
+                long freeBytes = freeFor(bytes, callsSystemGc ? BUFFERS_PERCENT : BUFFERS_PERCENT_WITH_GARBAGE);
                 bufferCredit = freeBytes / CREDIT_DIVISOR;
                 return isGranted(bytes, freeBytes, bufferCredit);
             }
@@ -149,7 +156,7 @@ final class HeapBudget {
         @Override
         public boolean canStore(long bytes) {
             if (bytes > dataCredit) {
-                long freeBytes = freeFor(bytes, KEYS_PERCENT);
+                long freeBytes = freeFor(bytes, callsSystemGc ? KEYS_PERCENT : KEYS_PERCENT_WITH_GARBAGE);
                 dataCredit = freeBytes / CREDIT_DIVISOR;
                 return isGranted(bytes, freeBytes, dataCredit);
             }

@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.machine;
 
+import io.clusterjar.ChronicleStorage;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
@@ -30,8 +31,8 @@ final class DataDirectory {
         }
         try (Disk disk = new FileDisk(directory)) {
             List<String> files = disk.list();
-            if (hasOnlyRdb(files, config)) {
-                copy(disk, config.text(ConfigKey.DBFILENAME), config.text(ConfigKey.APPENDFILENAME));
+            if (!hasAof(files, config)) {
+                adoptSnapshot(disk, files, settings, config);
             }
             String acl = config.text(ConfigKey.ACLFILE);
             if (files.contains(acl)) { // the node would prefer this copy to the user's file
@@ -47,14 +48,28 @@ final class DataDirectory {
         }
     }
 
-    /** With the AOF on, a node ignores the RDB file and would start empty. */
-    private static boolean hasOnlyRdb(List<String> files, ServerConfig config) {
+    private static boolean hasAof(List<String> files, ServerConfig config) {
         for (String file : files) {
-            if (file.contains(config.text(ConfigKey.APPENDFILENAME)) || file.endsWith(CHECKPOINT)) {
-                return false;
+            if (file.contains(config.text(ConfigKey.APPENDFILENAME))) {
+                return true;
             }
         }
-        return files.contains(config.text(ConfigKey.DBFILENAME));
+        return false;
+    }
+
+    /** Keeps the data of a directory without an AOF. With the AOF on, a node would ignore it and start empty. */
+    private static void adoptSnapshot(Disk disk, List<String> files, MachineSettings settings, ServerConfig config) {
+        String rdb = config.text(ConfigKey.DBFILENAME);
+        if (files.contains(CHECKPOINT)) {
+            if (!(settings.storage() instanceof ChronicleStorage)) {
+                throw new StartFailedException(
+                        settings.name() + " cannot start: " + disk.path() + " was written with Chronicle storage and"
+                                + " without an AOF. Set chronicle(entries, averageBytes)",
+                        null);
+            }
+        } else if (files.contains(rdb)) {
+            copy(disk, rdb, config.text(ConfigKey.APPENDFILENAME));
+        }
     }
 
     /** Copies a file atomically. An RDB file is a valid AOF, which the node moves into its AOF directory. */
