@@ -9,6 +9,7 @@ import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
@@ -74,6 +75,9 @@ final class AofWriter implements ConfigListener {
 
     private long syncedMs = NEVER;
     private long postponedMs = NEVER;
+    /** The length up to which the buffer may grow without asking for memory again. */
+    private long approvedBytes = Memory.SMALL_BYTES;
+
     private long delayedSyncs;
     private Timers.@Nullable Timer wakeTimer;
 
@@ -349,6 +353,9 @@ final class AofWriter implements ConfigListener {
         if (!everySecond) {
             return holdingReplies; // the next fsync covers these writes and their replies
         }
+        if (!canBufferGrow()) {
+            return false;
+        }
         if (postponedMs == NEVER) {
             postponedMs = nowMs();
         }
@@ -364,10 +371,22 @@ final class AofWriter implements ConfigListener {
         return false;
     }
 
+    /** Returns false if the heap has no room for more postponed writes. A failure to buffer one stops the node. */
+    private boolean canBufferGrow() {
+        if (buffer.length() > approvedBytes) {
+            if (!env.memory().canAllocate(2L * buffer.length())) {
+                return false;
+            }
+            approvedBytes = 2L * buffer.length();
+        }
+        return true;
+    }
+
     private void write() {
         Disk.Appender to = file;
         int length = buffer.length();
         postponedMs = NEVER;
+        approvedBytes = Memory.SMALL_BYTES;
         if (to == null || length == 0 || bytesInBase > 0) {
             return;
         }
