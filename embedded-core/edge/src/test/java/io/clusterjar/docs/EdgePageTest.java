@@ -38,7 +38,11 @@ class EdgePageTest {
     @Test
     void shouldServeReadsWhenTheCentralServerIsGone() {
         String password = "secret";
-        EmbeddedRedis server = EmbeddedRedis.builder().engine(NodeEngine.EMBEDDED).password(password).tls().start();
+        EmbeddedRedis server = EmbeddedRedis.builder()
+                .engine(NodeEngine.EMBEDDED)
+                .password(password)
+                .tls()
+                .start();
         try {
             server.client().set("price", "5");
             String host = server.initialMaster().host();

@@ -157,12 +157,15 @@ class AccessAndFilesTest {
         startTestDeployment(file("redis.conf", "bind 127.0.0.1", "slaveof 127.0.0.1 1"));
         assertThat(CapturedLog.lines())
                 .allMatch(line -> line.startsWith("WARNING") && line.contains("clusterjar-edge"))
-                .satisfiesExactly(
-                        line -> assertThat(line).contains("redis.conf:1: bind"),
-                        line -> assertThat(line).contains("redis.conf:2: slaveof"));
+                .satisfiesExactly(line -> assertThat(line).contains("redis.conf:1: bind"), line -> assertThat(line)
+                        .contains("redis.conf:2: slaveof"));
     }
 
     private static void startTestDeployment(Path file) {
-        EmbeddedRedis.builder().engine(NodeEngine.EMBEDDED).configFile(file).start().close();
+        EmbeddedRedis.builder()
+                .engine(NodeEngine.EMBEDDED)
+                .configFile(file)
+                .start()
+                .close();
     }
 }

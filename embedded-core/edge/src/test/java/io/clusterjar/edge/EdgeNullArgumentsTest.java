@@ -49,7 +49,8 @@ class EdgeNullArgumentsTest {
     }
 
     private String errorForNull(Method method, Object target, int which) throws IllegalAccessException {
-        Object[] arguments = Arrays.stream(method.getParameterTypes()).map(this::sample).toArray();
+        Object[] arguments =
+                Arrays.stream(method.getParameterTypes()).map(this::sample).toArray();
         arguments[which] = null;
         try {
             method.invoke(target, arguments);
@@ -61,14 +62,22 @@ class EdgeNullArgumentsTest {
 
     private @Nullable Object sample(Class<?> type) {
         Map<Class<?>, Object> samples = Map.of(
-                String.class, "x",
-                int.class, 1,
-                long.class, 1L,
-                boolean.class, true,
-                Path.class, directory,
-                List.class, List.of(),
-                Duration.class, Duration.ofSeconds(1),
-                Upstream.class, UPSTREAM);
+                String.class,
+                "x",
+                int.class,
+                1,
+                long.class,
+                1L,
+                boolean.class,
+                true,
+                Path.class,
+                directory,
+                List.class,
+                List.of(),
+                Duration.class,
+                Duration.ofSeconds(1),
+                Upstream.class,
+                UPSTREAM);
         return type.isArray() ? Array.newInstance(type.getComponentType(), 0) : samples.get(type);
     }
 }

@@ -109,7 +109,8 @@ class EdgeProcessTest {
             throws IOException, InterruptedException {
         Path log = directory.resolve("gc.log");
         List<String> options = List.of("-Xmx64m", collector, "-Xloggc:" + log, "-Xlog:all=off:stdout");
-        Process process = OtherJvm.start(JAVA_HOME, options, Greedy.class, directory.resolve("data").toString());
+        Process process = OtherJvm.start(
+                JAVA_HOME, options, Greedy.class, directory.resolve("data").toString());
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             assertThat(output.lines().toList()).containsSubsequence("intact: true", "refilled: true", "alone: true");
             assertThat(log).content().contains("Pause").doesNotContain("System.gc()");

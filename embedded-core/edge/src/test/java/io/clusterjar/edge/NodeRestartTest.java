@@ -39,7 +39,9 @@ class NodeRestartTest {
     private void assertRestarts() {
         machine.deployment()
                 .await()
-                .until("the node has restarted", () -> node.isRunning() && !node.managedNode().isLoading());
+                .until(
+                        "the node has restarted",
+                        () -> node.isRunning() && !node.managedNode().isLoading());
         assertThat(edge.client().incr("acknowledged")).isEqualTo(2);
         assertThat(machine.stopCause(node)).isEmpty();
     }

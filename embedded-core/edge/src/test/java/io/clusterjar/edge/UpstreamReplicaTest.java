@@ -47,7 +47,9 @@ class UpstreamReplicaTest {
 
     private static void assertReplicates(EdgeRedisBuilder builder) {
         try (EdgeRedis edge = builder.start()) {
-            edge.machine().deployment().await().until("the link is up", () -> node(edge).status().linkUp());
+            edge.machine().deployment().await().until("the link is up", () -> node(edge)
+                    .status()
+                    .linkUp());
             assertThat(edge.client().get("price")).isEqualTo("5");
         }
     }
@@ -88,17 +90,19 @@ class UpstreamReplicaTest {
     void shouldAuthenticateWhenTheUpstreamHasAnAclUser() {
         try (EmbeddedRedis central = central(EmbeddedRedis.builder().password("admin"))) {
             central.client().execute("ACL", "SETUSER", "shop", "on", ">größe", "+psync", "+replconf", "+ping");
-            assertReplicates(edge().replicaOf(Upstream.at("localhost", central.port()).user("shop", "größe")));
+            assertReplicates(
+                    edge().replicaOf(Upstream.at("localhost", central.port()).user("shop", "größe")));
         }
     }
 
     @Test
     void shouldReplicateOverTlsWhenOnlyTheCaIsGiven() throws IOException {
         try (EmbeddedRedis central = central(EmbeddedRedis.builder().tls())) {
-            Upstream upstream = Upstream.at(HOST, central.port()).tls(central.tls().caCertificate());
+            Upstream upstream =
+                    Upstream.at(HOST, central.port()).tls(central.tls().caCertificate());
             assertReplicates(edge().replicaOf(upstream));
-            try (SocketConnection connection =
-                    new SocketConnection(HOST, central.port(), upstream.settings().options(60_000, 1024))) {
+            try (SocketConnection connection = new SocketConnection(
+                    HOST, central.port(), upstream.settings().options(60_000, 1024))) {
                 assertThat(connection.call("GET", "price").text()).isEqualTo("5");
             }
         }

@@ -40,11 +40,18 @@ class DependentModulesTest {
             "embedded-junit5",
             EXTENSION_PACKAGES,
             "embedded-spring",
-            EXTENSION_PACKAGES,
+            union(EXTENSION_PACKAGES, Set.of(".edge", ".edge.internal.options", ".internal.deployment")),
             "embedded-core/cli",
-            Set.of(".control", ".engine.port.time", ".frameworks", ".internal.fault.spec", ".server"),
+            Set.of(
+                    ".control",
+                    ".edge",
+                    ".edge.internal.options",
+                    ".engine.port.time",
+                    ".frameworks",
+                    ".internal.fault.spec",
+                    ".server"),
             "samples",
-            Set.of(".cli", ".cli.deployment", ".cli.support"));
+            Set.of(".cli", ".cli.deployment", ".cli.support", ".edge"));
 
     private static final Pattern PACKAGE = Pattern.compile("io\\.clusterjar((?:\\.[a-z][a-z0-9]*)*)");
     private static final Pattern VARIABLE =
@@ -57,6 +64,12 @@ class DependentModulesTest {
         public String toString() {
             return file.getFileName() + ": " + text.strip();
         }
+    }
+
+    private static Set<String> union(Set<String> first, Set<String> second) {
+        Set<String> all = new TreeSet<>(first);
+        all.addAll(second);
+        return all;
     }
 
     private static List<Line> lines(String module) throws IOException {
