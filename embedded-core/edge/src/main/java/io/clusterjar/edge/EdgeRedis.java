@@ -69,8 +69,8 @@ public final class EdgeRedis implements AutoCloseable {
      * for a running AOF rewrite or save, and delays the next one.
      *
      * @throws io.clusterjar.ClusterjarException if the node is down or loading, stops, or writes no key for 60 seconds,
-     *     or if it is a replica that has no keys and is not in sync
-     * @throws java.io.UncheckedIOException if the file cannot be written, or the thread is interrupted
+     *     if it is a replica that has no keys and is not in sync, or if the thread is interrupted
+     * @throws java.io.UncheckedIOException if the file cannot be written
      * @throws IllegalArgumentException if the file is inside the directory of a node
      * @throws IllegalStateException on a machine of a cluster
      * @see EdgeRedisBuilder#restoreFrom

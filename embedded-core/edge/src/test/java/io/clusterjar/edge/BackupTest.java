@@ -229,7 +229,9 @@ class BackupTest {
             node(edge).pause();
             Thread.currentThread().interrupt();
             try {
-                assertThatThrownBy(() -> edge.backup(file())).hasMessageContaining("Interrupted");
+                assertThatThrownBy(() -> edge.backup(file()))
+                        .isInstanceOf(ClusterjarException.class)
+                        .hasMessageContaining("nterrupted");
             } finally {
                 assertThat(Thread.interrupted()).isTrue();
             }
@@ -238,6 +240,26 @@ class BackupTest {
             node(edge).resume();
             edge.backup(file());
             assertThat(file()).binaryContent().startsWith(Bytes.latin1("REDIS"));
+        }
+    }
+
+    @Test
+    void shouldKeepTtlsFunctionsAndDatabases() {
+        try (EdgeRedis edge = builder("source", false).start()) {
+            edge.client().execute("SET", "session", "open", "EXAT", "4102444800");
+            edge.client().execute("COPY", "session", "session", "DB", "3");
+            edge.client()
+                    .execute(
+                            "FUNCTION",
+                            "LOAD",
+                            "#!lua name=shop\nredis.register_function('tax', function() return 19 end)");
+            edge.backup(file());
+        }
+
+        try (EdgeRedis restored = builder("restored", false).restoreFrom(file()).start()) {
+            assertThat(restored.client().execute("EXPIRETIME", "session")).isEqualTo(4102444800L);
+            assertThat(restored.client().execute("FCALL", "tax", "0")).isEqualTo(19L);
+            assertThat(node(restored).keyCount()).isEqualTo(2);
         }
     }
 

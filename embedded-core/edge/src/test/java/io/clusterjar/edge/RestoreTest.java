@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,6 +170,32 @@ class RestoreTest {
         assertThatThrownBy(builder().restoreReplacing(backup)::start)
                 .isInstanceOf(StartFailedException.class)
                 .hasMessageContainingAll(backup.toString(), cause);
+    }
+
+    @ParameterizedTest(name = "chronicle={0}")
+    @ValueSource(booleans = {false, true})
+    void shouldWarnWhenACopiedFileIsIgnored(boolean chronicle) throws IOException {
+        builder(chronicle).start().close();
+        Files.copy(backup, data.resolve("node-1/dump.rdb"));
+
+        assertThat(swapState(builder(chronicle), "")).isNull();
+        assertThat(CapturedLog.lines()).anyMatch(line -> line.contains("dump.rdb is not loaded"));
+    }
+
+    @Test
+    void shouldLeaveTheOutboxUnchanged() {
+        try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
+            central.initialMaster().pause();
+            EdgeRedisBuilder builder = builder().outbox(Upstream.at("127.0.0.1", central.port()), "events");
+            try (EdgeRedis edge = builder.start()) {
+                edge.backup(backup);
+                edge.outbox().add(Map.of("sold", "42"));
+            }
+
+            try (EdgeRedis edge = builder.restoreReplacing(backup).start()) {
+                assertThat(edge.outbox().pending()).isEqualTo(1);
+            }
+        }
     }
 
     @Test

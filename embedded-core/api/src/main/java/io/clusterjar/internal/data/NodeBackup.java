@@ -6,18 +6,16 @@ import io.clusterjar.engine.node.NodeSnapshot;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.runtime.os.ConfigFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +31,7 @@ public final class NodeBackup {
     private final Deployment deployment;
     private final ManagedNode node;
     private final Path file;
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean ended;
     private volatile @Nullable UncheckedIOException failure;
     private boolean started;
     private long keys;
@@ -47,8 +45,8 @@ public final class NodeBackup {
     /**
      * Replaces {@code file} atomically, and returns the number of keys.
      *
-     * @throws ClusterjarException if the node has no complete data, stops or stalls
-     * @throws UncheckedIOException if the file cannot be written, or the thread is interrupted
+     * @throws ClusterjarException if the node has no complete data, stops or stalls, or the thread is interrupted
+     * @throws UncheckedIOException if the file cannot be written
      */
     public static long write(Server server, Path file) {
         NodeBackup backup = new NodeBackup(server, file.toAbsolutePath());
@@ -75,14 +73,14 @@ public final class NodeBackup {
         });
         NodeSnapshot snapshot = source.data().newSnapshot(RdbFiles.sinkOf(out), thrown -> {
             failure = thrown;
-            ended.countDown();
+            ended = true;
         });
         ServerConfig config =
                 deployment.query(() -> source.data().env().config().copy());
         try {
             run(source, snapshot, out);
         } finally {
-            if (!hasEnded()) {
+            if (!ended) {
                 deployment.launcher().ifOpen(() -> {
                     if (isUp(source)) {
                         snapshot.cancel();
@@ -101,7 +99,7 @@ public final class NodeBackup {
     private void run(RedisNode source, NodeSnapshot snapshot, FileOutputStream out) throws IOException {
         long lastKeys = -1;
         Duration stalled = Duration.ZERO;
-        while (!hasEnded()) {
+        while (!ended) {
             deployment.checkOpen();
             long written = deployment.callAtSafepoint(() -> startOrCheck(source, snapshot));
             stalled = written == lastKeys ? stalled.plus(POLL_INTERVAL) : Duration.ZERO;
@@ -110,14 +108,14 @@ public final class NodeBackup {
                 throw new ClusterjarException(message(
                         "the node made no progress for " + MAX_STALL.toSeconds() + "s; it may be running a script"));
             }
-            awaitEnd();
+            InternalCalls.call(() -> deployment.launcher().runtime().poll(() -> ended, POLL_INTERVAL, Duration.ZERO));
             out.getFD().sync(); // a backlog of dirty pages would delay the fsync of the AOF
         }
     }
 
     /** Returns the number of keys written so far. Runs at a safepoint. */
     private long startOrCheck(RedisNode source, NodeSnapshot snapshot) {
-        if (hasEnded()) {
+        if (ended) {
             return 0;
         }
         if (!isUp(source) || (started && !snapshot.isRunning())) {
@@ -144,23 +142,6 @@ public final class NodeBackup {
             throw new ClusterjarException(message("the node is loading its data. Retry when it has finished"));
         } else if (DataExport.isEmptyAndUnlinked(status)) {
             throw new ClusterjarException(message("the replica has no keys and is not in sync with its master"));
-        }
-    }
-
-    private boolean hasEnded() {
-        return ended.getCount() == 0;
-    }
-
-    private void awaitEnd() throws InterruptedIOException {
-        if (!deployment.launcher().runtime().followsRealTime()) {
-            deployment.await().atMost(POLL_INTERVAL).tryUntil(this::hasEnded);
-            return;
-        }
-        try {
-            ended.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("Interrupted");
         }
     }
 }
