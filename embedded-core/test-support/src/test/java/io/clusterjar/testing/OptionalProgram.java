@@ -20,6 +20,11 @@ public enum OptionalProgram {
     NUTCRACKER("nutcracker"),
     BASH("bash"),
     MKFIFO("mkfifo"),
+    IP("ip"),
+    NFT("nft"),
+    MOUNT("mount"),
+    UNSHARE("unshare"),
+    NSENTER("nsenter"),
     NODE("node", "node.exe"),
     NPM(File.separatorChar == '\\' ? "npm.cmd" : "npm"),
     BROWSER("chromium", "chromium-browser", "google-chrome", "chrome");
