@@ -1,0 +1,132 @@
+package io.clusterjar.edge.site;
+
+import static io.clusterjar.testing.OptionalProgram.IP;
+import static io.clusterjar.testing.OptionalProgram.MOUNT;
+import static io.clusterjar.testing.OptionalProgram.NFT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.clusterjar.testing.OtherJvm;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One machine: a namespace with an address and a small disk, in which a {@link WritingApplication} runs. */
+final class Host implements AutoCloseable {
+    private static final int DISK_MB = 128;
+    private static final List<String> JVM_OPTIONS =
+            List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
+
+    final String address;
+    private final Path disk;
+    private final Namespace namespace;
+    private @Nullable Process jvm;
+    private @Nullable Thread reader;
+    private int starts;
+
+    Host(String address, Path scratch) throws IOException {
+        this.address = address;
+        this.disk = Files.createDirectory(scratch.resolve(address));
+        this.namespace = new Namespace(scratch);
+    }
+
+    /** Connects the machine to the bridge of {@code hub}, and mounts its disk. */
+    void install(Namespace hub, String bridge, String link) throws IOException, InterruptedException {
+        hub.run(IP, "link", "add", link, "type", "veth", "peer", "name", "eth0", "netns", "" + namespace.pid());
+        hub.run(IP, "link", "set", link, "master", bridge, "up");
+        namespace.run(IP, "address", "add", address + "/24", "dev", "eth0");
+        namespace.run(IP, "link", "set", "eth0", "up");
+        namespace.run(IP, "link", "set", "lo", "up");
+        namespace.run(MOUNT, "--no-mtab", "-t", "tmpfs", "-o", "size=" + DISK_MB + "m", "tmpfs", disk.toString());
+    }
+
+    /** Returns the part of a key that identifies the current JVM. */
+    String run() {
+        return address + "#" + starts;
+    }
+
+    void start(List<String> peers, Consumer<String> output) throws IOException {
+        starts++;
+        List<String> arguments =
+                new ArrayList<>(List.of(run(), disk.resolve("data").toString(), address));
+        arguments.addAll(peers);
+        Process started = namespace
+                .command(OtherJvm.command(
+                        System.getProperty("java.home"),
+                        JVM_OPTIONS,
+                        WritingApplication.class,
+                        arguments.toArray(String[]::new)))
+                .start();
+        jvm = started;
+        reader = new Thread(() -> started.inputReader(UTF_8).lines().forEach(output));
+        reader.start();
+    }
+
+    /** Sends SIGKILL. */
+    void kill() throws InterruptedException {
+        Objects.requireNonNull(jvm).toHandle().destroyForcibly();
+        awaitExit();
+    }
+
+    /** Sends SIGTERM. */
+    void terminate() throws InterruptedException {
+        Objects.requireNonNull(jvm).toHandle().destroy();
+        awaitExit();
+    }
+
+    private void awaitExit() throws InterruptedException {
+        assertThat(Objects.requireNonNull(jvm).waitFor(60, TimeUnit.SECONDS))
+                .as("%s has exited", address)
+                .isTrue();
+        Objects.requireNonNull(reader).join();
+    }
+
+    /** Drops every packet to and from the other machines. */
+    void partition() throws IOException, InterruptedException {
+        namespace.run(
+                NFT,
+                "table inet partition {"
+                        + " chain in { type filter hook input priority 0; iifname eth0 drop; };"
+                        + " chain out { type filter hook output priority 0; oifname eth0 drop; }; }");
+    }
+
+    void heal() throws IOException, InterruptedException {
+        namespace.run(NFT, "delete table inet partition");
+    }
+
+    void fillDisk() throws IOException {
+        try (OutputStream out = Files.newOutputStream(filler())) {
+            assertThatIOException().isThrownBy(() -> {
+                byte[] megabyte = new byte[1 << 20];
+                for (int i = 0; i <= DISK_MB; i++) {
+                    out.write(megabyte);
+                }
+            });
+        }
+    }
+
+    void freeDisk() throws IOException {
+        Files.delete(filler());
+    }
+
+    private Path filler() {
+        return namespace.resolve(disk.resolve("filler"));
+    }
+
+    @Override
+    public void close() {
+        if (jvm != null) {
+            jvm.toHandle().destroyForcibly();
+            jvm.onExit().join();
+        }
+        namespace.close();
+    }
+}

@@ -1,0 +1,101 @@
+package io.clusterjar.edge.site;
+
+import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.EdgeRedisBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
+
+/** Three machines in this JVM. Each has its own deployment, so they communicate over real loopback sockets. */
+final class LoopbackSite implements AutoCloseable {
+    static final int MACHINES = 3;
+    private static final int NODES = 2 * MACHINES;
+    private static final int BUS_OFFSET = 10_000;
+
+    final List<EdgeRedis> machines = new ArrayList<>();
+    final List<String> peers = new ArrayList<>();
+    private final int firstPort = freePorts();
+    private final Path directory;
+    private final UnaryOperator<EdgeRedisBuilder> options;
+
+    LoopbackSite(Path directory, UnaryOperator<EdgeRedisBuilder> options) {
+        this.directory = directory;
+        this.options = options;
+        for (int i = 0; i < MACHINES; i++) {
+            peers.add("127.0.0.1:" + port(i));
+        }
+    }
+
+    /** Starts the machines, and waits until each master has a replica in sync. */
+    void start() throws Exception {
+        for (int i = 0; i < MACHINES; i++) {
+            machines.add(start(i));
+        }
+        awaitPlacement();
+    }
+
+    EdgeRedis start(int machine) {
+        return options.apply(EdgeRedis.builder(directory.resolve("machine-" + machine))
+                        .name("machine-" + machine)
+                        .port(port(machine))
+                        .peers(peers.toArray(String[]::new)))
+                .start();
+    }
+
+    void awaitPlacement() throws Exception {
+        for (EdgeRedis machine : machines) {
+            Poll.until(machine + " has a master with a replica in sync", () -> {
+                List<NodeLine> nodes = nodes(machine);
+                String replication = String.valueOf(machine.client().execute("INFO", "replication"));
+                return nodes.stream().filter(NodeLine::hasSlots).count() == MACHINES
+                        && nodes.stream()
+                                        .filter(node -> node.flags().contains("slave"))
+                                        .count()
+                                == MACHINES
+                        && replication.contains("role:master")
+                        && replication.contains("state=online");
+            });
+        }
+    }
+
+    static List<NodeLine> nodes(EdgeRedis machine) {
+        return NodeLine.parse(String.valueOf(machine.client().execute("CLUSTER", "NODES")));
+    }
+
+    int port(int machine) {
+        return firstPort + 2 * machine;
+    }
+
+    /** Finds consecutive free ports which, like their bus ports, are below the ephemeral range. */
+    private static int freePorts() {
+        for (int attempt = 0; attempt < 100; attempt++) {
+            int first = ThreadLocalRandom.current().nextInt(12_000, 22_000);
+            boolean free = true;
+            for (int port = first; port < first + NODES; port++) {
+                free &= isFree(port) && isFree(port + BUS_OFFSET);
+            }
+            if (free) {
+                return first;
+            }
+        }
+        throw new IllegalStateException("No " + NODES + " consecutive ports are free");
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        machines.forEach(EdgeRedis::close);
+    }
+}

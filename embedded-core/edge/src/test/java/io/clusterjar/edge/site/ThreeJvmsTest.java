@@ -1,0 +1,246 @@
+package io.clusterjar.edge.site;
+
+import static io.clusterjar.edge.site.WritingApplication.PASSWORD;
+import static io.clusterjar.edge.site.WritingApplication.PLAIN;
+import static io.clusterjar.edge.site.WritingApplication.PORT;
+import static io.clusterjar.edge.site.WritingApplication.REPLICATED;
+import static io.clusterjar.testing.OptionalProgram.IP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.testing.RedisCli;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three JVMs form a cluster over a bridge, and write through their in-process clients during real faults. All addresses,
+ * firewall rules and mounts exist only in the test's own namespaces.
+ */
+@Tag("slow")
+class ThreeJvmsTest {
+    private static final String SUBNET = "10.77.0.";
+    private static final List<String> PEERS = List.of(SUBNET + "1:" + PORT, SUBNET + "2:" + PORT, SUBNET + "3:" + PORT);
+    /** Enough writes in a row to reach every shard. */
+    private static final int PROGRESS = 30;
+
+    private final List<Host> hosts = new ArrayList<>();
+    /** The acknowledged keys that the test has not looked up yet. */
+    private final Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
+    /** The keys that have survived a fault, and must survive all later ones. */
+    private final Set<String> stored = new HashSet<>();
+
+    private final List<String> errors = new CopyOnWriteArrayList<>();
+    private final List<String> repeated = new CopyOnWriteArrayList<>();
+    private final Queue<String> log = new ConcurrentLinkedQueue<>();
+    private @Nullable Namespace hub;
+    private String redisCli = "";
+    private String lastView = "";
+
+    @BeforeEach
+    void createNetwork(@TempDir Path scratch) throws Exception {
+        redisCli = RedisCli.binary();
+        hub = new Namespace(scratch);
+        hub.run(IP, "link", "add", "site", "type", "bridge");
+        hub.run(IP, "address", "add", SUBNET + "100/24", "dev", "site");
+        hub.run(IP, "link", "set", "site", "up");
+        for (int i = 1; i <= PEERS.size(); i++) {
+            Host host = new Host(SUBNET + i, scratch);
+            hosts.add(host);
+            host.install(hub, "site", "host" + i);
+        }
+    }
+
+    @AfterEach
+    void removeNetwork() {
+        hosts.forEach(Host::close);
+        if (hub != null) {
+            hub.close();
+        }
+    }
+
+    @Test
+    @Timeout(480)
+    void shouldKeepWritesThroughRollingRestartKillPartitionAndFullDisk() throws Exception {
+        try {
+            for (Host host : hosts) {
+                start(host);
+            }
+            verify(key -> false);
+
+            restartEachMachine();
+            survive("kill -9", hosts.get(0), Host::kill, this::start);
+            survive("partition", hosts.get(1), Host::partition, Host::heal);
+            survive("full disk", hosts.get(2), Host::fillDisk, Host::freeDisk);
+
+            Namespace.Result check = cli("", "--cluster", "check", PEERS.get(0));
+            assertThat(check.output()).contains("All nodes agree", "All 16384 slots covered");
+            assertThat(check.exitCode()).as(check.output()).isZero();
+        } catch (AssertionError e) {
+            throw new AssertionError(e.getMessage() + "\n" + lastView + "\n" + String.join("\n", log), e);
+        }
+    }
+
+    private void restartEachMachine() throws Exception {
+        for (Host host : hosts) {
+            log.add("--- SIGTERM of " + host.address);
+            host.terminate();
+            assertThat(masters(other(host)))
+                    .as("the masters after the handover")
+                    .noneMatch(master -> master.host().equals(host.address));
+            start(host);
+            verify(key -> false);
+        }
+        // A master that steps down ends a pending WAIT, even though its successor has the write.
+        for (String error : errors) {
+            assertThat(error).startsWith("error " + REPLICATED).contains("executed it, but WAIT failed: UNBLOCKED");
+            stored.add(error.split(" ", -1)[1]);
+        }
+        verify(key -> false);
+    }
+
+    private interface Action {
+        void applyTo(Host host) throws Exception;
+    }
+
+    /** A failover may lose only writes to the failed master that did not wait for a replica. */
+    private void survive(String name, Host victim, Action fault, Action repair) throws Exception {
+        NodeLine failed = masters(victim).stream()
+                .filter(master -> master.host().equals(victim.address))
+                .findFirst()
+                .orElseThrow();
+        log.add("--- " + name + " of " + victim.address);
+        fault.applyTo(victim);
+        Poll.until(
+                "the master on " + victim.address + " is replaced",
+                () -> masters(other(victim)).stream()
+                                .filter(master -> !master.host().equals(victim.address))
+                                .count()
+                        == hosts.size());
+        awaitWrites(hosts.stream()
+                .filter(host -> host != victim)
+                .map(host -> PLAIN + host.run())
+                .toList());
+        log.add("--- repair of " + victim.address);
+        repair.applyTo(victim);
+        verify(key -> key.startsWith(PLAIN) && failed.owns(EmbeddedCluster.slotOf(key)));
+    }
+
+    /** Waits until the site is healthy and all writers run, and then looks up every acknowledged write. */
+    private void verify(Predicate<String> mayBeLost) throws Exception {
+        Poll.until("each machine has one master and one replica in sync", this::isSettled);
+        awaitWrites(hosts.stream()
+                .flatMap(host -> List.of(PLAIN + host.run(), REPLICATED + host.run()).stream())
+                .toList());
+        List<String> written = new ArrayList<>();
+        for (String key = acknowledged.poll(); key != null; key = acknowledged.poll()) {
+            written.add(key);
+        }
+        Set<String> present = new HashSet<>();
+        for (NodeLine master : masters(hosts.get(0))) {
+            present.addAll(send(master.host(), master.port(), "KEYS *").lines().toList());
+        }
+        written.stream()
+                .filter(key -> present.contains(key) || !mayBeLost.test(key))
+                .forEach(stored::add);
+        assertThat(stored.stream().filter(key -> !present.contains(key)))
+                .as("the lost writes")
+                .isEmpty();
+        assertThat(repeated).as("the writes that were executed twice").isEmpty();
+    }
+
+    private void awaitWrites(List<String> writers) throws Exception {
+        List<Long> before = writers.stream().map(this::writesOf).toList();
+        for (int i = 0; i < writers.size(); i++) {
+            String writer = writers.get(i);
+            long goal = before.get(i) + PROGRESS;
+            Poll.until(writer + " writes", () -> writesOf(writer) >= goal);
+        }
+    }
+
+    private long writesOf(String writer) {
+        return acknowledged.stream().filter(key -> key.startsWith(writer + ":")).count();
+    }
+
+    private boolean isSettled() throws Exception {
+        Set<Set<String>> opinions = new HashSet<>();
+        for (Host host : hosts) {
+            for (int port = PORT; port <= PORT + 1; port++) {
+                String status = send(host.address, port, "CLUSTER INFO\nINFO replication\nCLUSTER NODES");
+                List<NodeLine> nodes = NodeLine.parse(status);
+                if (!status.contains("cluster_state:ok")
+                        || status.contains("master_link_status:down")
+                        || !isPlaced(nodes)) {
+                    return false;
+                }
+                opinions.add(Set.copyOf(
+                        nodes.stream().map(node -> node.id() + node.masterId()).toList()));
+            }
+        }
+        return opinions.size() == 1;
+    }
+
+    private boolean isPlaced(List<NodeLine> nodes) {
+        List<NodeLine> masters = nodes.stream().filter(NodeLine::hasSlots).toList();
+        return nodes.size() == 2 * hosts.size()
+                && nodes.stream().allMatch(NodeLine::isHealthy)
+                && masters.stream().map(NodeLine::host).distinct().count() == hosts.size()
+                && masters.stream().allMatch(master -> nodes.stream()
+                        .anyMatch(node -> node.masterId().equals(master.id())
+                                && !node.host().equals(master.host())));
+    }
+
+    private List<NodeLine> masters(Host observer) throws Exception {
+        return NodeLine.parse(send(observer.address, PORT, "CLUSTER NODES")).stream()
+                .filter(NodeLine::hasSlots)
+                .toList();
+    }
+
+    private Host other(Host host) {
+        return hosts.get((hosts.indexOf(host) + 1) % hosts.size());
+    }
+
+    private String send(String address, int port, String commands) throws Exception {
+        String output = cli(commands + "\n", "-h", address, "-p", "" + port).output();
+        if (commands.contains("CLUSTER NODES")) {
+            lastView = address + ":" + port + " replied:\n" + output;
+        }
+        return output;
+    }
+
+    private Namespace.Result cli(String input, String... arguments) throws Exception {
+        List<String> line = new ArrayList<>(List.of(redisCli, "--no-auth-warning", "-a", PASSWORD));
+        line.addAll(List.of(arguments));
+        return Objects.requireNonNull(hub).tryRun(line, input);
+    }
+
+    private void start(Host host) throws IOException {
+        host.start(PEERS, line -> {
+            if (line.startsWith("ack ")) {
+                acknowledged.add(line.substring("ack ".length()));
+                return;
+            }
+            if (line.startsWith("error ")) {
+                errors.add(line);
+            } else if (line.startsWith("repeated ")) {
+                repeated.add(line);
+            }
+            log.add(host.address + ": " + line);
+        });
+    }
+}
