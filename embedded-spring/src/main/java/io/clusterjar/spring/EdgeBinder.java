@@ -21,7 +21,7 @@ final class EdgeBinder {
     static EdgeDescription bind(Environment environment) {
         EdgeProperties.namesBelow(EdgeProperties.PREFIX, environment).forEach(EdgeBinder::requireKnown);
         Binder binder = Binder.get(environment);
-        EdgeDescription description = new EdgeDescription(EdgeOption::property);
+        EdgeDescription description = new EdgeDescription(EdgeOptions.ALL, EdgeOption::property);
         for (EdgeOption option : EdgeOptions.ALL) {
             List<String> texts = textsOf(option, binder);
             if (texts != null) {

@@ -2,34 +2,45 @@ package io.clusterjar.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.internal.options.EdgeOption;
 import io.clusterjar.edge.internal.options.EdgeOptions;
+import io.lettuce.core.cluster.ClusterClientOptions;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.test.context.TestContextManager;
@@ -158,6 +169,48 @@ class EdgePropertiesTest {
             assertThat(context.getBean(EdgeRedis.class).client().get("cart:42")).isEqualTo("book");
             assertThat(context.getEnvironment().getProperty("spring.data.redis.ssl.enabled"))
                     .isEqualTo("true");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldConnectAsAClusterClientThatRefreshesItsTopologyWhenThereArePeers() {
+        int port = freeClusterPort();
+        try (ConfigurableApplicationContext context = application(
+                        "clusterjar.edge.port=" + port,
+                        "clusterjar.edge.peers[0]=127.0.0.1:" + port,
+                        "clusterjar.edge.replicas=0",
+                        "clusterjar.edge.password=secret")
+                .run()) {
+            ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(availability::getReadinessState, ReadinessState.ACCEPTING_TRAFFIC::equals);
+            context.getBean(StringRedisTemplate.class).opsForValue().set("cart:42", "book");
+
+            assertThat(context.getBean(EdgeRedis.class).client().get("cart:42")).isEqualTo("book");
+            assertThat(context.getBean(LettuceConnectionFactory.class)
+                            .getClientConfiguration()
+                            .getClientOptions())
+                    .get(InstanceOfAssertFactories.type(ClusterClientOptions.class))
+                    .matches(options -> options.getTopologyRefreshOptions().isPeriodicRefreshEnabled());
+        }
+    }
+
+    /** Returns a free port whose cluster bus port was also free a moment ago. */
+    private static int freeClusterPort() {
+        while (true) {
+            int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
+            if (IntStream.of(port, port + 10_000).allMatch(EdgePropertiesTest::isFree)) {
+                return port;
+            }
+        }
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
         }
     }
 

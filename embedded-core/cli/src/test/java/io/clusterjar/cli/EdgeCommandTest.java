@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.edge.internal.options.EdgeOptions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +92,55 @@ class EdgeCommandTest {
     }
 
     @Test
+    @Tag("slow")
+    void shouldMoveTheSlotsWhenAMachineIsAddedAndAnotherRemoved() throws Exception {
+        int port = freeClusterPort();
+        String first = LOOPBACK + ":" + port;
+        String second = LOOPBACK + ":" + (port + 1);
+        Map<String, String> login = Map.of("CLUSTERJAR_EDGE_PASSWORD", "secret");
+        try (Invocation a = edge("a", login, "--port=" + port, "--replicas=0", "--peers=" + first);
+                Jedis old = new Jedis(LOOPBACK, portOf(a))) {
+            a.awaitOutput("the cluster is up");
+            old.auth("secret");
+            old.set("price", "5");
+            try (Invocation b = edge(
+                            "b", login, "--port=" + (port + 1), "--replicas=0", "--peers=" + first + "," + second);
+                    Jedis added = new Jedis(LOOPBACK, portOf(b))) {
+                assertThat(change("add-machine", second, first, "wrong").fails(1))
+                        .contains(first);
+                assertThat(change("add-machine", second, first, "secret").succeeds())
+                        .startsWith("Added " + second);
+                assertThat(change("remove-machine", first, second, "secret").succeeds())
+                        .startsWith("Removed " + first);
+
+                added.auth("secret");
+                assertThat(added.get("price")).isEqualTo("5");
+            }
+        }
+    }
+
+    private Invocation change(String command, String peer, String member, String password) {
+        return Invocation.start(
+                Map.of("CLUSTERJAR_HOME", home.toString(), "CLUSTERJAR_EDGE_MEMBER_PASSWORD", password),
+                "edge",
+                command,
+                peer,
+                "--member",
+                member);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            edge add-machine d:1                         | --member is required
+            edge add-machine d:1 --member a              | --member=a must have the form HOST:PORT
+            edge remove-machine --member a:1             | Missing required parameter: 'HOST:PORT'
+            edge --password x remove-machine d:1         | --password does not apply to remove-machine
+            """)
+    void shouldExplainTheErrorWhenAChangeOfTheClusterIsInvalid(String line, String message) {
+        assertThat(Invocation.start(home, line.split(" ")).fails(2)).contains(message);
+    }
+
+    @Test
     void shouldFailWhenTheDirectoryOrThePortIsInUse() throws Exception {
         try (Invocation first = edge("data", Map.of())) {
             String port = Integer.toString(portOf(first));
@@ -140,6 +195,24 @@ class EdgeCommandTest {
                 List.of("edge", "--directory", home.resolve(directory).toString()));
         args.addAll(List.of(flags));
         return Invocation.start(environment, args.toArray(String[]::new));
+    }
+
+    /** Returns the first of two free ports whose cluster bus ports were also free a moment ago. */
+    private static int freeClusterPort() {
+        while (true) {
+            int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
+            if (IntStream.of(port, port + 1, port + 10_000, port + 10_001).allMatch(EdgeCommandTest::isFree)) {
+                return port;
+            }
+        }
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
+        }
     }
 
     private static int portOf(Invocation edge) throws InterruptedException {

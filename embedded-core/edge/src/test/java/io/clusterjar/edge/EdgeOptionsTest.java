@@ -66,6 +66,10 @@ class EdgeOptionsTest {
         examples.put("chronicle-entries=5000000000 chronicle-average-bytes=7", it -> it.chronicle(5_000_000_000L, 7));
         examples.put("restore-from=~gone", it -> it.restoreFrom(file("gone")));
         examples.put("restore-replacing=~a", it -> it.restoreReplacing(a));
+        examples.put("peers=a:1,b:1;c:1", it -> it.peers("a:1", "b:1", "c:1"));
+        examples.put(
+                "peers=all:1 machines=5 replicas=2 min-replicas-to-write=1",
+                it -> it.peers("all:1", 5).replicas(2).minReplicasToWrite(1));
         upstreams().forEach((settings, upstream) -> {
             examples.put(settings.replace("X", "replica-of"), it -> it.replicaOf(upstream));
             examples.put(settings.replace("X", "outbox") + " outbox-stream=s", it -> it.outbox(upstream, "s"));
@@ -151,6 +155,9 @@ class EdgeOptionsTest {
             outbox-wait-for-replicas=1                   | --outbox-wait-for-replicas requires --outbox
             outbox-wait-for-fsync=maybe                  | --outbox-wait-for-fsync=maybe is neither true nor false
             outbox=c:1 outbox-stream=s outbox-max-bytes=0 | --outbox-max-bytes=0 must be at least 1
+            peers=a                                      | --peers=a is not host:port
+            peers=a:1,b:1 machines=2                     | --machines requires one DNS name in --peers
+            replicas=1                                   | --replicas requires --peers
             replica-of=central                           | --replica-of=central must have the form HOST:PORT
             replica-of=redis://u:secret@central:6379     | --replica-of must have the form HOST:PORT
             replica-of=central:70000                     | --replica-of: port=70000 is not within
@@ -168,6 +175,7 @@ class EdgeOptionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             config=replicaof=central | use --replica-of
             config=tls-port=7000     | use --port, and --tls-cert for TLS
+            peers=127.0.0.1:7000 replicas=0 min-replicas-to-write=1 | --min-replicas-to-write=1 exceeds --replicas=0
             config=dir=data          | pass the directory to --directory
             bind=-127.0.0.1          | --bind=-127.0.0.1 needs an address that is not optional
             """)
@@ -224,7 +232,7 @@ class EdgeOptionsTest {
                                     : text)
                             .toList());
         }
-        EdgeDescription description = new EdgeDescription(EdgeOption::flag);
+        EdgeDescription description = new EdgeDescription(EdgeOptions.ALL, EdgeOption::flag);
         for (EdgeOption option : EdgeOptions.ALL) {
             if (texts.containsKey(option.name())) {
                 description.set(option, option.flag(), texts.remove(option.name()));

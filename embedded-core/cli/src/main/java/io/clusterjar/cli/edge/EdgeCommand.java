@@ -8,16 +8,18 @@ import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.ShutdownGuard;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
-import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.internal.options.EdgeDescription;
 import io.clusterjar.edge.internal.options.EdgeHandles;
+import io.clusterjar.edge.internal.options.EdgeOptions;
 import java.io.File;
 import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
 import java.util.logging.Filter;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,7 +35,8 @@ import picocli.CommandLine.Model.CommandSpec;
             "",
             "Examples:",
             "  clusterjar edge --directory data --port 6379",
-            "  clusterjar edge --directory data --replica-of central:6379 --replica-of-password-file secret"
+            "  clusterjar edge --directory data --replica-of central:6379 --replica-of-password-file secret",
+            "  clusterjar edge --directory data --bind a --port 6379 --peers a:6379,b:6379,c:6379 --password-file secret"
         })
 public final class EdgeCommand implements Callable<Integer> {
     private final Context context;
@@ -42,7 +45,8 @@ public final class EdgeCommand implements Callable<Integer> {
     private EdgeCommand(Context context) {
         this.context = context;
         spec = CommandSpec.forAnnotatedObject(this);
-        EdgeFlags.addTo(spec);
+        EdgeFlags.addTo(spec, EdgeOptions.ALL);
+        MachineCommand.addTo(spec, context);
     }
 
     /** Returns the command with its options. */
@@ -52,10 +56,10 @@ public final class EdgeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        // The listener prints the events, because java.util.logging drops its handlers when the JVM begins to exit.
+        // A filter prints the log, because java.util.logging removes all handlers when the JVM begins to exit.
         Logger logger = Logger.getLogger("io.clusterjar.edge");
         Filter filter = logger.getFilter();
-        logger.setFilter(entry -> entry.getThrown() != null);
+        logger.setFilter(this::log);
         try (ShutdownGuard guard = ShutdownGuard.install(context.stop());
                 EdgeRedis edge = start()) {
             print("Listening on "
@@ -71,11 +75,11 @@ public final class EdgeCommand implements Callable<Integer> {
 
     private EdgeRedis start() {
         try {
-            EdgeDescription description = EdgeFlags.read(spec, context);
+            EdgeDescription description = EdgeFlags.read(spec, EdgeOptions.ALL, context);
             if (description.has("chronicle-entries")) {
                 requireChronicle();
             }
-            return description.start(description.builder().listener(this::log));
+            return description.start(description.builder());
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         } catch (IllegalStateException e) {
@@ -91,8 +95,14 @@ public final class EdgeCommand implements Callable<Integer> {
         }
     }
 
-    private void log(EdgeEvent event) {
-        print(event.time().truncatedTo(ChronoUnit.MILLIS) + " " + event.level() + " " + event);
+    /** Prints a record as one line, and returns false so that no handler prints it again. */
+    private boolean log(LogRecord entry) {
+        print(entry.getInstant().truncatedTo(ChronoUnit.MILLIS) + " "
+                + entry.getLevel().getName() + " " + new SimpleFormatter().formatMessage(entry));
+        if (entry.getThrown() != null) {
+            entry.getThrown().printStackTrace(context.out());
+        }
+        return false;
     }
 
     private void print(String line) {

@@ -4,17 +4,16 @@ import io.clusterjar.cli.support.Context;
 import io.clusterjar.edge.internal.options.EdgeDescription;
 import io.clusterjar.edge.internal.options.EdgeOption;
 import io.clusterjar.edge.internal.options.EdgeOption.Kind;
-import io.clusterjar.edge.internal.options.EdgeOptions;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Binds the flags of the {@code edge} command to the table of edge options. */
+/** Binds the flags of the {@code edge} commands to a table of edge options. */
 final class EdgeFlags {
     private EdgeFlags() {}
 
-    static void addTo(CommandSpec command) {
-        for (EdgeOption option : EdgeOptions.ALL) {
+    static void addTo(CommandSpec command, List<EdgeOption> table) {
+        for (EdgeOption option : table) {
             Kind kind = option.kind();
             String note = kind == Kind.SECRET
                     ? " Other users can see a flag, so prefer the file or " + option.variable() + "."
@@ -40,9 +39,9 @@ final class EdgeFlags {
     }
 
     /** Reads the parsed flags. A secret that has neither its flag nor its file comes from its environment variable. */
-    static EdgeDescription read(CommandSpec command, Context context) {
-        EdgeDescription description = new EdgeDescription(EdgeOption::flag);
-        for (EdgeOption option : EdgeOptions.ALL) {
+    static EdgeDescription read(CommandSpec command, List<EdgeOption> table, Context context) {
+        EdgeDescription description = new EdgeDescription(table, EdgeOption::flag);
+        for (EdgeOption option : table) {
             Object value = command.findOption(option.flag()).getValue();
             if (value != null) {
                 description.set(
@@ -51,7 +50,7 @@ final class EdgeFlags {
                         value instanceof String[] texts ? List.of(texts) : List.of(value.toString()));
             }
         }
-        for (EdgeOption option : EdgeOptions.ALL) {
+        for (EdgeOption option : table) {
             String secret = option.kind() == Kind.SECRET ? context.environment().get(option.variable()) : null;
             if (secret != null && !description.has(option.name()) && !description.has(option.name() + "-file")) {
                 description.set(option, option.variable(), List.of(secret));

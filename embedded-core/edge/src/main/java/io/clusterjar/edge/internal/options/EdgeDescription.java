@@ -31,11 +31,18 @@ import org.jspecify.annotations.Nullable;
 public final class EdgeDescription {
     private static final Pattern ADDRESS = Pattern.compile("(\\[[^\\]]+]|[^:/@\\s]+):([0-9]{1,9})");
 
+    private final List<EdgeOption> table;
     private final Function<EdgeOption, String> spelling;
     private final Map<String, Value> values = new LinkedHashMap<>();
 
-    /** Creates an empty description. {@code spelling} returns the name by which messages refer to an unset option. */
-    public EdgeDescription(Function<EdgeOption, String> spelling) {
+    /**
+     * Creates an empty description.
+     *
+     * @param table one of the tables of {@link EdgeOptions}
+     * @param spelling returns the name by which messages refer to an option that is not set
+     */
+    public EdgeDescription(List<EdgeOption> table, Function<EdgeOption, String> spelling) {
+        this.table = table;
         this.spelling = spelling;
     }
 
@@ -68,13 +75,9 @@ public final class EdgeDescription {
 
     /** Returns a builder with all settings. It reads the files that contain secrets. */
     public EdgeRedisBuilder builder() {
-        values.values().forEach(Value::checkCombination);
-        Value directory = values.get(EdgeOptions.DIRECTORY);
-        if (directory == null) {
-            throw new IllegalArgumentException(labelOf(EdgeOptions.DIRECTORY) + " is required");
-        }
-        EdgeRedisBuilder builder = EdgeRedis.builder(directory.path());
-        for (EdgeOption option : EdgeOptions.ALL) {
+        EdgeRedisBuilder builder =
+                EdgeRedis.builder(required(EdgeOptions.DIRECTORY).path());
+        for (EdgeOption option : table) {
             Value value = values.get(option.name());
             BiConsumer<EdgeRedisBuilder, Value> setter = option.setter();
             if (value != null && setter != null) {
@@ -86,6 +89,26 @@ public final class EdgeDescription {
             }
         }
         return builder;
+    }
+
+    /** Returns the machine that the options of {@link EdgeOptions#MEMBER} name. */
+    public Upstream member() {
+        Value address = required("member");
+        try {
+            return EdgeOptions.upstream(address);
+        } catch (IllegalArgumentException e) {
+            throw address.labelled(e);
+        }
+    }
+
+    /** Returns the option that a table requires, and checks the combination of the others. */
+    private Value required(String name) {
+        Value value = values.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException(labelOf(name) + " is required");
+        }
+        values.values().forEach(Value::checkCombination);
+        return value;
     }
 
     /** Starts a builder from {@link #builder()}, and replaces the builder's names for options in its errors. */
@@ -102,25 +125,28 @@ public final class EdgeDescription {
 
     private String withLabels(String message) {
         String result = message.replace("EdgeRedis.builder(..)", labelOf(EdgeOptions.DIRECTORY));
-        for (EdgeOption option : EdgeOptions.ALL) {
+        for (EdgeOption option : table) {
+            if (option.setter() == null) {
+                continue;
+            }
+            // A word in camel case is a method. Any other is one only before parentheses, or with the option's value.
             String method = option.method();
-            String label = Matcher.quoteReplacement(labelOf(option.name()));
-            if (option.setter() != null) {
-                // Without parentheses, only a name in camel case is certain to be a method.
-                String call = method.matches("[a-z]+") ? "\\(\\.\\.\\)" : "(\\(\\.\\.\\)|\\b)";
-                result = result.replaceAll("(?<![^ ])" + method + call, label);
-            }
             Value value = values.get(option.name());
-            if (value != null && result.startsWith(method + "=" + String.join(" ", value.words()))) {
-                result = value.label + result.substring(method.length());
-            }
+            String assigned = value == null ? "" : "|(?==" + Pattern.quote(String.join(" ", value.words())) + ")";
+            String suffix = "(\\(\\.\\.\\)" + (method.matches("[a-z]+") ? assigned : "|\\b") + ")";
+            result = result.replaceAll("(?<![^ ])" + method + suffix, Matcher.quoteReplacement(labelOf(option.name())));
         }
         return result;
     }
 
     private String labelOf(String name) {
         Value value = values.get(name);
-        return value != null ? value.label : spelling.apply(EdgeOptions.named(name));
+        return value != null
+                ? value.label
+                : spelling.apply(table.stream()
+                        .filter(option -> option.name().equals(name))
+                        .findFirst()
+                        .orElseThrow());
     }
 
     /** The text of one option that is set, and its conversions. */
@@ -161,6 +187,10 @@ public final class EdgeDescription {
                 }
             }
             return new IllegalArgumentException(label + ": " + message, e);
+        }
+
+        String label() {
+            return label;
         }
 
         EdgeOption option() {

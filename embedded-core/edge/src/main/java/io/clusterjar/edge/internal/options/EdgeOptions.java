@@ -33,6 +33,9 @@ public final class EdgeOptions {
     /** All options, in the order in which they apply. */
     public static final List<EdgeOption> ALL = new EdgeOptions().table();
 
+    /** How a command reaches a running cluster. These options configure no machine, so they are not properties. */
+    public static final List<EdgeOption> MEMBER = new EdgeOptions().memberTable();
+
     private final List<EdgeOption> rows = new ArrayList<>();
 
     private EdgeOptions() {}
@@ -42,6 +45,13 @@ public final class EdgeOptions {
         addStorage();
         addUpstream("replica-of", "replicaOf", "Server to replicate.", (b, v) -> b.replicaOf(upstream(v)));
         addOutbox();
+        addCluster();
+        return List.copyOf(rows);
+    }
+
+    private List<EdgeOption> memberTable() {
+        rows.add(new EdgeOption("member", ADDRESS, null, "at", "A running machine of the cluster. Required.", null));
+        addLogin("member");
         return List.copyOf(rows);
     }
 
@@ -142,9 +152,44 @@ public final class EdgeOptions {
                 bytes == null ? OutboxOptions.DEFAULT_MAX_BYTES : bytes.positive());
     }
 
+    private void addCluster() {
+        add("peers", WORDS, "peers", "All machines of the cluster, each as HOST:PORT.", EdgeOptions::setPeers);
+        addPart(
+                "peers",
+                "machines",
+                NUMBER,
+                "peers",
+                "Number of machines, if the only peer is a DNS name for all of them.");
+        addWithin("peers", "replicas", NUMBER, "replicas", "Replicas of each master.", (b, v) -> b.replicas(v.as(INT)));
+        addWithin(
+                "peers",
+                "min-replicas-to-write",
+                NUMBER,
+                "minReplicasToWrite",
+                "Reject writes while fewer replicas are connected.",
+                (b, v) -> b.minReplicasToWrite(v.as(INT)));
+    }
+
+    private static void setPeers(EdgeRedisBuilder builder, Value peers) {
+        Value machines = peers.find("machines");
+        String[] names = peers.words();
+        if (machines == null) {
+            builder.peers(names);
+        } else if (names.length == 1) {
+            builder.peers(names[0], machines.as(INT));
+        } else {
+            throw new IllegalArgumentException(machines.label() + " requires one DNS name in " + peers.label()
+                    + ", but that has " + names.length + " addresses");
+        }
+    }
+
     private void addUpstream(
             String name, String method, String description, BiConsumer<EdgeRedisBuilder, Value> setter) {
         add(name, ADDRESS, method, description, setter);
+        addLogin(name);
+    }
+
+    private void addLogin(String name) {
         addPart(name, name + "-user", TEXT, "user", "ACL user on that server.");
         addPart(name, name + "-password", SECRET, "password", "Password for that server.");
         addPart(name, name + "-password-file", PATH, "password", "File that contains that password.");
@@ -153,7 +198,7 @@ public final class EdgeOptions {
         addPart(name + "-tls-cert", name + "-tls-key", PATH, "tls", "Private key of that certificate.");
     }
 
-    private static Upstream upstream(Value address) {
+    static Upstream upstream(Value address) {
         String name = address.option().name();
         Upstream upstream = address.server();
         Value user = address.find(name + "-user");
@@ -194,12 +239,5 @@ public final class EdgeOptions {
     /** Adds an option whose value is a further argument of the call that its owner makes. */
     private void addPart(String owner, String name, Kind kind, String method, String description) {
         rows.add(new EdgeOption(name, kind, owner, method, description, null));
-    }
-
-    static EdgeOption named(String name) {
-        return ALL.stream()
-                .filter(option -> option.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(name + " is not an edge option"));
     }
 }

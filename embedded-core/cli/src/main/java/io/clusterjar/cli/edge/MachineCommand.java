@@ -1,0 +1,82 @@
+package io.clusterjar.cli.edge;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.Text;
+import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.edge.EdgeCluster;
+import io.clusterjar.edge.Upstream;
+import io.clusterjar.edge.internal.options.EdgeOptions;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code edge add-machine} and {@code edge remove-machine}, which change a running cluster. */
+@Command(sortOptions = false, abbreviateSynopsis = true)
+final class MachineCommand implements Callable<Integer> {
+    private final Context context;
+    private final BiConsumer<Upstream, String> change;
+    private final String result;
+    private final CommandSpec spec;
+
+    @Parameters(paramLabel = "HOST:PORT", description = "The machine, as in --peers.")
+    private String peer = "";
+
+    private MachineCommand(Context context, BiConsumer<Upstream, String> change, String result) {
+        this.context = context;
+        this.change = change;
+        this.result = result;
+        spec = CommandSpec.forAnnotatedObject(this);
+        EdgeFlags.addTo(spec, EdgeOptions.MEMBER);
+    }
+
+    static void addTo(CommandSpec edge, Context context) {
+        new MachineCommand(context, EdgeCluster::addMachine, "Added %s. Add it to --peers on the other machines.")
+                .register(
+                        edge,
+                        "add-machine",
+                        "Give a new machine its share of the slots and replicas.",
+                        "Start it first, with --peers that list it and the existing machines.");
+        new MachineCommand(context, EdgeCluster::removeMachine, "Removed %s. Stop it, and remove it from --peers.")
+                .register(
+                        edge,
+                        "remove-machine",
+                        "Move the slots and replicas of a machine to the others.",
+                        "The machine can be down, if its masters have failed over.");
+    }
+
+    private void register(CommandSpec edge, String name, String summary, String condition) {
+        spec.usageMessage()
+                .description(summary, condition + " After a failure, run the command again to continue.")
+                .footer(
+                        "",
+                        "Example:",
+                        "  clusterjar edge " + name + " d:6379 --member a:6379 --member-password-file secret");
+        edge.addSubcommand(name, spec);
+    }
+
+    @Override
+    public Integer call() {
+        for (OptionSpec option : Objects.requireNonNull(spec.parent()).options()) {
+            if (!option.originalStringValues().isEmpty()) {
+                throw new UsageException(option.longestName() + " does not apply to " + spec.name());
+            }
+        }
+        try {
+            change.accept(EdgeFlags.read(spec, EdgeOptions.MEMBER, context).member(), peer);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        } catch (ClusterjarException | UncheckedIOException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
+        context.out().println(Text.line(result.replace("%s", peer)));
+        return ExitCode.OK;
+    }
+}
