@@ -13,4 +13,13 @@ import java.util.List;
 record Batch(String sender, boolean isCurrent, List<Event> events, String lastSender, Cursor lastCursor) {
     /** The prefix of the sender of events that were in the local stream before an outbox first opened it. */
     static final String ADOPTED = "adopted-";
+
+    static final int MAX_EVENTS = 500;
+    /** A batch ends with the event that reaches this size. */
+    static final int MAX_BYTES = 256 * 1024;
+
+    boolean isFull() {
+        return events.size() == MAX_EVENTS
+                || events.stream().mapToLong(Event::lengthBytes).sum() >= MAX_BYTES;
+    }
 }

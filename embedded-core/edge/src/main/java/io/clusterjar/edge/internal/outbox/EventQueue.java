@@ -27,10 +27,6 @@ import java.util.function.Supplier;
  * </pre>
  */
 final class EventQueue implements AutoCloseable {
-    static final int MAX_BATCH_EVENTS = 500;
-    /** A batch ends with the event that reaches this size. */
-    static final int MAX_BATCH_BYTES = 256 * 1024;
-
     private static final String EVENTS = "events";
     private static final String STATE = "outbox:state";
     private static final String SENDERS = "outbox:senders";
@@ -193,7 +189,7 @@ final class EventQueue implements AutoCloseable {
             for (Event event : page) {
                 events.add(event);
                 bytes += event.lengthBytes();
-                if (events.size() == MAX_BATCH_EVENTS || bytes >= MAX_BATCH_BYTES) {
+                if (events.size() == Batch.MAX_EVENTS || bytes >= Batch.MAX_BYTES) {
                     return events;
                 }
             }

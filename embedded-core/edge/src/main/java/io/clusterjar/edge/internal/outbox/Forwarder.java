@@ -19,6 +19,8 @@ final class Forwarder implements AutoCloseable {
     private static final String CONDITION = "outbox";
     private static final long MIN_BACKOFF_MS = 50;
     private static final long MAX_BACKOFF_MS = 5000;
+    /** The pause after a small batch. Without it, a steady writer would pay a second fsync for each event. */
+    private static final long LINGER_MS = 20;
     /** An idle connection is closed after this time, before a firewall drops it silently. */
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -98,6 +100,9 @@ final class Forwarder implements AutoCloseable {
                 && !work.tryAcquire(pollMs, TimeUnit.MILLISECONDS)
                 && System.nanoTime() - lastSendNs >= IDLE_NS) {
             central.disconnect();
+        }
+        if (batch.isPresent() && !batch.get().isFull()) {
+            closed.await(LINGER_MS, TimeUnit.MILLISECONDS);
         }
     }
 
