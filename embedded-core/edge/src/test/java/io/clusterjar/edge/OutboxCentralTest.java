@@ -11,7 +11,6 @@ import static io.clusterjar.edge.OutboxFixture.upstream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.CrashMode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
@@ -199,7 +198,7 @@ class OutboxCentralTest {
                 } else {
                     fixture.awaitLog(central, "fewer than 1 replicas");
                 }
-                master.crash(CrashMode.POWER_LOSS);
+                master.crash();
                 replica.execute("CLUSTER", "FAILOVER", "TAKEOVER");
                 if (replicas == 1) {
                     central.healAll(); // the new master needs a replica

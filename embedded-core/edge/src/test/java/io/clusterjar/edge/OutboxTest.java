@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,19 @@ class OutboxTest {
         assertThat(received(master)).filteredOn(n -> n < 50).isEqualTo(range(0, 50));
         assertThat(received(master)).filteredOn(n -> n >= 50).isEqualTo(range(50, 100));
         assertThat(fixture.log).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldDeliverFromEachMachineOfAClusterWhenItsNodesAreDown() throws InterruptedException {
+        try (EdgeSite site =
+                EdgeSite.start(fixture.machine(directory, upstream(master)).peers("a:6379", "b:6379", "c:6379"))) {
+            site.nodes(0).forEach(ClusterNode::crash);
+            for (int machine = 0; machine < 3; machine++) {
+                deliver(site.machine(machine), machine, machine + 1);
+            }
+        }
+        assertThat(received(master)).isEqualTo(range(0, 3));
     }
 
     @Test
@@ -166,6 +180,35 @@ class OutboxTest {
     }
 
     @Test
+    void shouldRefuseEventsButKeepDeliveringWhenMemoryIsShort() throws InterruptedException {
+        Fault cut = server.network().isolate(master, Cut.RESET);
+        try (EdgeRedis edge = fixture.machine(directory, upstream(master)).start()) {
+            add(edge, 0, 3);
+            fixture.awaitLog(server, "cannot deliver");
+            edge.outbox().service().node().execute("CONFIG", "SET", "maxmemory", "1");
+            assertThatThrownBy(() -> add(edge, 9, 10))
+                    .isInstanceOf(OutboxFullException.class)
+                    .hasMessageContaining("Raise -Xmx");
+            cut.close();
+            drain(edge);
+        }
+        assertThat(received(master)).isEqualTo(range(0, 3));
+    }
+
+    @Test
+    void shouldEndABatchAtItsSizeLimit() throws InterruptedException {
+        try (EdgeRedis edge = fixture.machine(directory, OFFLINE).start()) {
+            range(0, 3).forEach(n -> edge.outbox().addBytes(Map.of("a", new byte[128 * 1024 - 1])));
+        }
+        try (EdgeRedis edge = fixture.machine(directory, upstream(master)).start()) {
+            drain(edge);
+        }
+        assertThat(master.execute("XLEN", STREAM)).isEqualTo(3L);
+        assertThat(master.execute("HGET", OutboxSettings.cursorsKey(STREAM), "calls"))
+                .isEqualTo("2");
+    }
+
+    @Test
     void shouldRejectInvalidOptions() {
         EdgeRedisBuilder builder = EdgeRedis.builder(directory);
         assertThatIllegalArgumentException().isThrownBy(() -> builder.outbox(OFFLINE, ""));
@@ -231,7 +274,8 @@ class OutboxTest {
             Fault full = edge.outbox().service().node().disk().full();
             assertThatThrownBy(() -> add(edge, 9, 10))
                     .isInstanceOf(ClusterjarException.class)
-                    .hasMessageContaining("The storage of the outbox for events:shop failed");
+                    .hasMessageContaining("The storage of the outbox for events:shop failed")
+                    .hasMessageContaining("No space left");
             server.await().until("it is not ready", () -> !edge.health().isReady());
             full.close();
             server.await().until("it is ready", () -> edge.health().isReady());
