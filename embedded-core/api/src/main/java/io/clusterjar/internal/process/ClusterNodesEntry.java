@@ -9,6 +9,7 @@ import java.util.List;
  * A line of {@code CLUSTER NODES}.
  *
  * @param masterId the master's ID, or {@code -}
+ * @param connected true if the queried server has a bus link to this node
  * @param slots the slot ranges, in order
  * @param openSlots true if a slot is migrating or importing
  */
@@ -18,6 +19,7 @@ public record ClusterNodesEntry(
         List<String> flags,
         String masterId,
         long epoch,
+        boolean connected,
         List<SlotSpan> slots,
         boolean openSlots) {
     private static final int ID = 0;
@@ -25,6 +27,7 @@ public record ClusterNodesEntry(
     private static final int FLAGS = 2;
     private static final int MASTER = 3;
     private static final int EPOCH = 6;
+    private static final int LINK = 7;
     private static final int FIRST_SLOT = 8;
 
     /**
@@ -56,6 +59,7 @@ public record ClusterNodesEntry(
                 List.of(fields[FLAGS].split(",")),
                 fields[MASTER],
                 Long.parseLong(fields[EPOCH]),
+                fields[LINK].equals("connected"),
                 slots,
                 open);
     }

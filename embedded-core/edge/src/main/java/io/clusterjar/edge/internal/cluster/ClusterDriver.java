@@ -162,6 +162,9 @@ final class ClusterDriver {
         }
         try {
             access.require(step.node().address(), step.command().toArray(String[]::new));
+            if (step.needsFsync()) {
+                access.require(step.node().address(), "CLUSTER", "SAVECONFIG");
+            }
         } catch (IOException e) {
             retryAtMs.put(key, nowMs + RETRY_MS);
             throw e;

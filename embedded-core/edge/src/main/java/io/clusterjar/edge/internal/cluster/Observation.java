@@ -170,7 +170,7 @@ final class Observation {
                 .toList();
     }
 
-    /** Returns true if a replica is in sync, and all reachable nodes know its role, so that it can win an election. */
+    /** Returns true if a replica is in sync, and can exchange a vote with every reachable node. */
     boolean canBePromoted(ClusterNodesEntry replica) {
         NodeReport report = reports.get(replica.id());
         return report != null
@@ -179,8 +179,13 @@ final class Observation {
                     ClusterNodesEntry entry = node.entry(replica.id());
                     return entry != null
                             && entry.masterId().equals(replica.masterId())
-                            && !entry.hasFlag("fail")
-                            && node.knowsOwner(replica.masterId());
+                            && node.knowsOwner(replica.masterId())
+                            && isLinked(entry)
+                            && (node.self().slots().isEmpty() || isLinked(report.entry(node.id())));
                 });
+    }
+
+    private static boolean isLinked(@Nullable ClusterNodesEntry entry) {
+        return entry != null && entry.connected() && !entry.hasFlag("fail");
     }
 }

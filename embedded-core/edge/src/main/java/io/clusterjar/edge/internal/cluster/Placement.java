@@ -61,8 +61,7 @@ final class Placement {
         if (!attachStrays(steps)) {
             return new Plan(steps, "a replica follows a node that is not a master");
         }
-        addReplicas(steps);
-        if (!steps.isEmpty()) {
+        if (addReplicas(steps)) {
             return new Plan(steps, "replicas are being assigned");
         }
         if (seen.members().stream().anyMatch(node -> seen.machineOf(node) >= 0 && seen.report(node.id()) == null)) {
@@ -142,8 +141,12 @@ final class Placement {
                 < copies;
     }
 
-    /** Prefers the master of the nearest preceding machine, which gives a new cluster the shape of a ring. */
-    private void addReplicas(List<Step> steps) {
+    /**
+     * Assigns free nodes to incomplete shards, and returns true if there are any. It prefers the master of the nearest
+     * preceding machine, which gives a new cluster the shape of a ring.
+     */
+    private boolean addReplicas(List<Step> steps) {
+        boolean added = false;
         int count = seen.machines().size();
         List<Deque<NodeReport>> free = seen.machines().stream()
                 .<Deque<NodeReport>>map(machine -> new ArrayDeque<>(seen.freeNodes(machine)))
@@ -156,10 +159,15 @@ final class Placement {
                         && !shard.machines().contains(machine)
                         && !free.get(machine).isEmpty()) {
                     shard.machines().add(machine);
-                    steps.add(replicate(free.get(machine).remove(), shard));
+                    added = true;
+                    NodeReport node = free.get(machine).remove();
+                    if (node.knowsOwner(shard.master().id())) { // otherwise it could not take the slots over
+                        steps.add(replicate(node, shard));
+                    }
                 }
             }
         }
+        return added;
     }
 
     /** Releases a replica that shares a machine with another copy, or that its shard does not need. */

@@ -8,6 +8,7 @@ import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,10 @@ final class Planner {
         if (!recovery.isSettled()) {
             return recovery;
         }
+        List<Step> reclaims = reclaims(seen);
+        if (!reclaims.isEmpty()) {
+            return new Plan(reclaims, "a master has not saved its slots");
+        }
         SlotSet unassigned = new SlotSet();
         unassigned.set(0, Slots.COUNT - 1);
         for (NodeReport report : seen.reports()) {
@@ -67,6 +72,26 @@ final class Planner {
             return Plan.waiting("slots without a master wait for all peers: " + missing(seen));
         }
         return new Plan(allKnowEachOther(seen) ? claims(seen, unassigned) : List.of(), "slots have no master yet");
+    }
+
+    /** Repeats an assignment that the other nodes know, but that its master has lost in a power failure. */
+    private static List<Step> reclaims(Observation seen) {
+        List<Step> steps = new ArrayList<>();
+        for (NodeReport node : seen.reports()) {
+            if (seen.isComplete() && node.isEmptyMaster()) {
+                SlotSet slots = new SlotSet();
+                seen.reports().stream()
+                        .map(other -> other.entry(node.id()))
+                        .filter(Objects::nonNull)
+                        .forEach(entry -> slots.addAll(Observation.slotsOf(entry)));
+                Stream.concat(node.view().stream(), seen.owners().stream())
+                        .forEach(entry -> slots.removeAll(Observation.slotsOf(entry)));
+                if (!slots.isEmpty()) {
+                    claim(node, slots, steps);
+                }
+            }
+        }
+        return steps;
     }
 
     /** Returns a node that no chain of shared node IDs connects with the first, or null. */

@@ -53,10 +53,10 @@ final class Recovery {
         List<NodeReport> candidates = new ArrayList<>();
         for (ClusterNodesEntry replica : seen.replicasOf(lost.id())) {
             NodeReport report = seen.report(replica.id());
-            if (report != null) {
-                candidates.add(report);
-            } else if (seen.machineOf(replica) >= 0 || !replica.hasFlag("fail")) {
+            if (report == null && (seen.machineOf(replica) >= 0 || !replica.hasFlag("fail"))) {
                 return; // it may have the only copy
+            } else if (report != null && report.knowsOwner(lost.id())) {
+                candidates.add(report);
             }
         }
         NodeReport best = mostComplete(candidates);
@@ -98,16 +98,22 @@ final class Recovery {
         long voters = seen.owners().stream()
                 .filter(owner -> replica.knowsOwner(owner.id()))
                 .map(owner -> seen.report(owner.id()))
-                .filter(owner -> owner == null || owner.knowsOwner(lost.id()))
+                .filter(owner -> owner == null || wouldVote(owner, replica, lost.id()))
                 .count();
         String event = "replaces its master, which has lost its data";
-        if (!replica.knowsOwner(lost.id())) {
-            return;
-        } else if (voters > masters / 2) {
+        if (voters > masters / 2) {
             steps.add(Step.of(replica, event, "FAILOVER", "FORCE"));
         } else if (seen.isComplete()) {
             steps.add(Step.of(replica, event, "FAILOVER", "TAKEOVER"));
         }
+    }
+
+    /** A voter can have a higher epoch for the lost master, taken from the node that answered at its address. */
+    private static boolean wouldVote(NodeReport voter, NodeReport replica, String masterId) {
+        ClusterNodesEntry master = voter.entry(masterId);
+        return master != null
+                && !master.slots().isEmpty()
+                && master.epoch() <= replica.self().epoch();
     }
 
     /** A replica cannot forget its master. It follows the successor by gossip, or else is reset by the placement. */

@@ -25,6 +25,11 @@ final class Resizer {
     static final Duration STAGE_LIMIT = Duration.ofMinutes(2);
 
     private static final long POLL_MS = 50;
+    /** A machine that has just started needs a moment to name its nodes. */
+    private static final int START_POLLS = 100;
+
+    private static final int FORGET_TRIES = 5;
+    private static final long ROUND_MS = 3000;
 
     private final ClusterSettings settings;
     private final NodeAccess access;
@@ -62,8 +67,11 @@ final class Resizer {
     }
 
     private void add(Address machine) throws IOException, InterruptedException {
-        if (Marker.read(access, machine) == null) {
-            throw new IOException("it is not an edge machine");
+        for (int polls = 0; Marker.read(access, machine) == null; polls++) {
+            if (polls == START_POLLS) {
+                throw new IOException("it is not a machine of an edge cluster");
+            }
+            access.sleep(POLL_MS);
         }
         Observation seen = await(now -> find(now, machine) == null
                 ? "it has not joined. Its own peers must list itself and the machines of the cluster"
@@ -84,6 +92,7 @@ final class Resizer {
     private void startShard(List<NodeReport> masters, NodeReport target) throws IOException, InterruptedException {
         NodeReport source = Collections.max(masters, Comparator.comparingInt(node -> Observation.slotsOf(node.self())
                 .count()));
+        await(now -> isClusterOk(target) ? "" : target.address() + " reports cluster_state:fail");
         String parameter = "min-replicas-to-write";
         String minimum = access.require(target.address(), "CONFIG", "GET", parameter)
                 .at(1)
@@ -94,6 +103,14 @@ final class Resizer {
             await(this::unsettled);
         } finally {
             access.require(target.address(), "CONFIG", "SET", parameter, minimum);
+        }
+    }
+
+    private boolean isClusterOk(NodeReport node) {
+        try {
+            return access.require(node.address(), "CLUSTER", "INFO").text().contains("cluster_state:ok");
+        } catch (IOException unreachable) {
+            return false;
         }
     }
 
@@ -118,12 +135,18 @@ final class Resizer {
         mark(machine, running, Peer.State.CLOSING);
         shrink(machine, remaining);
         seen = evacuate(machine, addresses);
-        leaving = nodesAt(seen, addresses);
         mark(machine, running, Peer.State.REMOVED);
-        for (Address node : running) {
-            access.require(node, "CLUSTER", "RESET", "HARD");
+        for (int tries = 0; !nodesAt(seen, addresses).isEmpty(); tries++) {
+            if (tries == FORGET_TRIES) {
+                throw new IOException("its nodes keep rejoining. Stop it, and remove it again");
+            }
+            for (Address node : running) {
+                access.require(node, "CLUSTER", "RESET", "HARD");
+            }
+            forget(seen, nodesAt(seen, addresses), addresses);
+            access.sleep(ROUND_MS); // a driver that has not seen the mark yet can introduce the nodes again
+            seen = observer.observe(null);
         }
-        forget(seen, leaving, addresses);
         await(this::unsettled);
     }
 

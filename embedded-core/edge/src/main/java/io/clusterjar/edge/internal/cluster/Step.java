@@ -24,6 +24,11 @@ record Step(NodeReport node, List<String> command, String event) {
         return command.equals(List.of("CLUSTER", "FAILOVER"));
     }
 
+    /** Returns true for a change of role that Redis saves without an fsync. */
+    boolean needsFsync() {
+        return command.contains("REPLICATE") || command.contains("ADDSLOTSRANGE");
+    }
+
     /** Returns true for a step that reacts to a master without its data. */
     boolean followsLoss() {
         return Stream.of("FORCE", "TAKEOVER", "FORGET", "BUMPEPOCH").anyMatch(command::contains);

@@ -17,7 +17,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,8 +42,18 @@ class FormationSimulationTest {
     @Tag("slow")
     void shouldConvergeWithoutWipingACopyForManySeeds() {
         long first = Long.getLong("clusterjar.test.seed", 4);
-        LongStream.range(first, first + Long.getLong("clusterjar.test.seeds", 40))
-                .forEach(seed -> new Run(seed).check());
+        Map<Long, AssertionError> failures = new TreeMap<>();
+        for (long seed = first; seed < first + Long.getLong("clusterjar.test.seeds", 40); seed++) {
+            try {
+                new Run(seed).check();
+            } catch (AssertionError e) {
+                failures.put(seed, e);
+            }
+        }
+        assertThat(failures.keySet())
+                .withFailMessage(() -> "Seeds " + failures.keySet() + " failed. The first: "
+                        + failures.values().iterator().next().getMessage())
+                .isEmpty();
     }
 
     private static final class Run {

@@ -162,7 +162,7 @@ final class SimulatedSite implements AutoCloseable {
                     .append(node)
                     .append(node.isRunning() ? " keys=" + node.keyCount() + "\n" + view(node) : "");
         }
-        return text.toString();
+        return text + "\n" + String.join("\n", cluster.recentEvents());
     }
 
     private ClusterDriver driver(int machine, NodeAccess access) {
@@ -191,8 +191,8 @@ final class SimulatedSite implements AutoCloseable {
         return new NodeAccess() {
             @Override
             public Reply call(Address node, Duration timeout, byte[]... command) throws IOException {
-                if (random.nextInt(10) == 0) {
-                    run(random.nextInt(100) == 0 ? random.nextInt(2000) : random.nextInt(10));
+                if (random.nextInt(30) == 0) {
+                    run(random.nextInt(30) == 0 ? random.nextInt(2000) : random.nextInt(30));
                 }
                 if (incarnation != incarnations[machine]) {
                     throw new IOException("the machine has stopped");
