@@ -263,7 +263,7 @@ public final class EdgeRedisBuilder {
      * @param machines the number of machines. The cluster does not form while the name resolves to fewer.
      */
     public EdgeRedisBuilder peers(String nameAndPort, int machines) {
-        peers = List.of(ClusterSettings.parse(nameAndPort));
+        peers = List.of(ClusterSettings.parse(Objects.requireNonNull(nameAndPort, "nameAndPort")));
         this.machines = machines;
         return this;
     }
