@@ -43,6 +43,20 @@ class AheadOfTimeTest {
     @Test
     @Tag("slow")
     void shouldNotStartTheApplicationsRedisAtBuildTime(@TempDir Path root) throws IOException {
+        assertThat(process(root, "--clusterjar.enabled=true", "--clusterjar.directory="))
+                .contains("\"redisTemplate\"", "\"embeddedRedisMeters\"")
+                .doesNotContain("registerBeanDefinition(\"embeddedRedis\"", "\"redisConnectionDetails\"");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldNotStartAnEdgeMachineAtBuildTime(@TempDir Path root) throws IOException {
+        assertThat(process(root, "--clusterjar.edge.enabled=true", "--clusterjar.edge.directory="))
+                .contains("\"redisTemplate\"", "\"clusterjarEdge\"", "\"clusterjarEdgeMeters\"");
+    }
+
+    /** Returns the generated sources, and asserts that the data directory was not created. */
+    private static String process(Path root, String enabled, String directoryPrefix) throws IOException {
         Path data = root.resolve("data");
         AbstractAotProcessor.Settings settings = AbstractAotProcessor.Settings.builder()
                 .sourceOutput(root.resolve("sources"))
@@ -51,7 +65,7 @@ class AheadOfTimeTest {
                 .groupId("example")
                 .artifactId("application")
                 .build();
-        String[] arguments = {"--clusterjar.enabled=true", "--clusterjar.directory=" + data};
+        String[] arguments = {enabled, directoryPrefix + data};
 
         new SpringApplicationAotProcessor(Launcher.class, settings, arguments).process();
 
@@ -62,9 +76,7 @@ class AheadOfTimeTest {
                 sources.append(Files.readString(file));
             }
         }
-        assertThat(sources.toString())
-                .contains("\"redisTemplate\"", "\"embeddedRedisMeters\"")
-                .doesNotContain("registerBeanDefinition(\"embeddedRedis\"", "\"redisConnectionDetails\"");
+        return sources.toString();
     }
 
     /** The main class that {@code process-aot} runs. */

@@ -105,7 +105,8 @@ public final class Main {
         List<String> suggestions = List.of();
         if (e instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
-            String word = unmatched.getUnmatched().get(0);
+            // The value of a misspelt or misplaced --password must not reach a service's log.
+            String word = unmatched.getUnmatched().get(0).replaceFirst("(?s)^(--[\\w-]*pas[\\w-]*)=.*", "$1");
             boolean isCommand = command.getParent() == null && !unmatched.isUnknownOption();
             message = isCommand
                     ? "unknown command '" + word + "'"

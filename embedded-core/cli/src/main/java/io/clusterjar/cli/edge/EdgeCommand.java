@@ -62,7 +62,7 @@ public final class EdgeCommand implements Callable<Integer> {
         logger.setFilter(this::log);
         try (ShutdownGuard guard = ShutdownGuard.install(context.stop());
                 EdgeRedis edge = start()) {
-            print("Listening on "
+            print("Local clients connect to "
                     + String.join(", ", EdgeHandles.deployment(edge).addresses()) + ". Press Ctrl-C to stop.");
             guard.awaitStop();
         } catch (ClusterjarException | UncheckedIOException e) {

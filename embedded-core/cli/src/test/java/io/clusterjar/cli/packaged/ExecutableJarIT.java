@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** clusterjar.jar works when it is copied alone to an empty directory. */
@@ -68,11 +69,13 @@ class ExecutableJarIT {
                 .start();
         try (BufferedReader out = edge.inputReader(StandardCharsets.UTF_8)) {
             assertThat(out.lines().filter(line -> line.contains("Ctrl-C")).findFirst())
-                    .hasValueSatisfying(line -> assertThat(line).startsWith("Listening on 127.0.0.1:"));
+                    .hasValueSatisfying(line -> assertThat(line).startsWith("Local clients connect to 127.0.0.1:"));
             edge.toHandle().destroy();
 
-            assertThat(out.lines().toList())
-                    .noneMatch(line -> line.contains("Exception") || line.contains("clusterjar: "));
+            // On Windows, destroy() kills the process without running its shutdown hooks.
+            assertThat(String.join("\n", out.lines().toList()))
+                    .contains(OS.WINDOWS.isCurrentOs() ? "" : "is shutting down")
+                    .doesNotContain("Exception", "clusterjar: ");
         } finally {
             edge.destroyForcibly().waitFor();
         }

@@ -16,9 +16,13 @@ public final class EdgeHandles {
         return ((Machine) MACHINE.get(edge)).handle();
     }
 
-    /** Keeps the machine running when the JVM begins to exit, for an owner that first closes its clients. */
-    public static void removeShutdownHook(EdgeRedis edge) {
-        ((Machine) MACHINE.get(edge)).removeShutdownHook();
+    /**
+     * Keeps the machine running when the JVM begins to exit, for an owner that first closes its clients.
+     *
+     * @return false if the machine has no shutdown hook
+     */
+    public static boolean removeShutdownHook(EdgeRedis edge) {
+        return ((Machine) MACHINE.get(edge)).removeShutdownHook();
     }
 
     private static VarHandle machineField() {
