@@ -61,6 +61,7 @@ class OutboxKillTest {
     }
 
     @Test
+    @Tag("short")
     @Timeout(600)
     void shouldDeliverEachEventOnceAndInOrderWhenEitherSideIsKilled() throws IOException {
         long seed = new Random().nextLong();
