@@ -13,6 +13,9 @@ import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.internal.client.SessionPool;
+import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +71,23 @@ class EdgeClientRoutingTest {
             assertThat(replicated.incr(key)).isEqualTo(++count);
             cluster.clock().advance(Duration.ofMillis(1));
         }
+    }
+
+    @Test
+    void shouldConfirmWriteWhenHandoverBeginsInSameIteration() {
+        EdgeClient replicated = client.waitingForReplicas(1);
+        replicated.incr(REMOTE);
+        ClusterNode replica = cluster.replicaOf(REMOTE);
+        Launcher launcher = Handles.deployment(cluster).launcher();
+        ManagedNode successor = Handles.server(replica).managedNode();
+        remoteMaster.pause(Duration.ofMillis(20));
+        launcher.after(Duration.ofMillis(10), () -> launcher.lifecycle()
+                .executeInternal(successor, RequestArgs.utf8("CLUSTER", "FAILOVER")));
+
+        assertThat(replicated.incr(REMOTE)).isEqualTo(2);
+
+        cluster.await().until("the replica has taken over", replica::isMaster);
+        assertThat(client.get(REMOTE)).isEqualTo("2");
     }
 
     @Test

@@ -265,6 +265,7 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void pauseWrites(long untilMs) {
+        replication.sendScheduledGetAck(); // otherwise the failover would end a WAIT of this iteration with an error
         execution.pauses().begin(Pauses.Purpose.FAILOVER, untilMs - env.clock().nowMs(), Pauses.Mode.WRITE);
     }
 

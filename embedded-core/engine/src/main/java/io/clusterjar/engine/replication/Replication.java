@@ -318,10 +318,7 @@ public final class Replication implements Replicator, PropagationSink, ConfigLis
 
     @Override
     public void endIteration() {
-        if (acksRequested && !isStreamPaused()) {
-            acksRequested = false;
-            sendGetAck();
-        }
+        sendScheduledGetAck();
         if (!config.isInjected(InjectedBug.FEEDS_REPLICAS_LATE)) {
             flush();
         }
@@ -523,6 +520,14 @@ public final class Replication implements Replicator, PropagationSink, ConfigLis
     /** Schedules {@code REPLCONF GETACK} for the end of the iteration, or of the current pause. */
     void scheduleGetAck() {
         acksRequested = true;
+    }
+
+    /** Sends the request of {@link #scheduleGetAck} now, unless the stream is paused. */
+    public void sendScheduledGetAck() {
+        if (acksRequested && !isStreamPaused()) {
+            acksRequested = false;
+            sendGetAck();
+        }
     }
 
     /** Returns true during a pause in which the offset must not advance, so that replicas can catch up. */
