@@ -182,8 +182,11 @@ final class ClusterDriver {
         if (!mark(Peer.State.CLOSING)) {
             return "";
         }
-        while (true) {
+        for (boolean first = true; ; first = false) {
             Observation seen = observer.observe(own);
+            if (first && !seen.isComplete()) { // the connection to a peer that has just restarted fails once
+                seen = observer.observe(own);
+            }
             Plan plan = findOwnNodes(seen).isEmpty() ? Plan.SETTLED : Handover.plan(seen, Objects.requireNonNull(own));
             String unfinished = plan.pending();
             try {

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name by which a node shows that it belongs to an edge machine, such as {@code edge-6379-2-active}. It tells
- * machines that were added later from servers that must be left alone.
+ * The name by which a node shows that it belongs to an edge machine, such as {@code edge-6379-2-active}. It
+ * distinguishes machines that were added later from servers that must be left alone.
  */
 record Marker(int firstPort, int nodeCount, Peer.State state) {
     static final String PARAMETER = "cluster-announce-human-nodename";
