@@ -1,5 +1,5 @@
 /** An embedded Redis with production defaults. Start with {@link io.clusterjar.edge}. */
-// Micrometer is an automatic module, and the qualified export names modules that are built later.
+// Micrometer is an automatic module, and the qualified exports name modules that are built later.
 @SuppressWarnings({"requires-automatic", "module"})
 module io.clusterjar.edge {
     requires transitive io.clusterjar.core;
@@ -12,4 +12,10 @@ module io.clusterjar.edge {
     exports io.clusterjar.edge.internal.options to
             io.clusterjar.cli,
             io.clusterjar.spring;
+    exports io.clusterjar.edge.internal.machine to
+            io.clusterjar.samples;
+    exports io.clusterjar.edge.internal.monitor to
+            io.clusterjar.samples;
+    exports io.clusterjar.edge.internal.outbox to
+            io.clusterjar.samples;
 }

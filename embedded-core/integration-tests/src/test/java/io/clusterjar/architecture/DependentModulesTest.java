@@ -104,8 +104,14 @@ class DependentModulesTest {
         allowed.addAll(API_PACKAGES);
         allowed.addAll(OTHER_PACKAGES.get(module));
 
-        assertThat(lines.stream().filter(line -> usesOtherPackage(line, allowed)))
+        assertThat(lines.stream().filter(line -> usesOtherPackage(line, allowed) && !opensTheOutbox(line)))
                 .isEmpty();
+    }
+
+    /** The released {@code edge} command of the samples accepts {@code XADD} on the outbox's node, unlike the API. */
+    private static boolean opensTheOutbox(Line line) {
+        return line.file().endsWith(Path.of("samples", "EdgeCommand.java"))
+                && line.text().matches("import io\\.clusterjar\\.edge\\.internal\\.(machine|monitor|outbox)\\..*");
     }
 
     private static boolean usesOtherPackage(Line line, Set<String> allowed) {
