@@ -126,7 +126,7 @@ final class ClusterDriver {
             Server node = local.get(step.node().address());
             try {
                 if (node != null
-                        && !isTooEarly(step)
+                        && !isTooEarly(step, plan)
                         && send(step)
                         && !step.event().isEmpty()) {
                     listener.onStep(node, step.event(), step.followsLoss());
@@ -142,8 +142,11 @@ final class ClusterDriver {
      * Masters do not vote twice about one node within twice the node timeout. A node that took its slots back sooner
      * could not hand them over again.
      */
-    private boolean isTooEarly(Step step) {
+    private boolean isTooEarly(Step step, Plan plan) {
         long nowMs = access.nowMs();
+        if (step.event().equals(Step.RAISES_EPOCH)) {
+            return !pending.equals(plan.pending()) || nowMs - changedAtMs < 4 * nodeTimeoutMs;
+        }
         return step.isManualFailover()
                 && nowMs - replicaSinceMs.getOrDefault(step.node().id(), nowMs) < 2 * nodeTimeoutMs;
     }

@@ -73,6 +73,10 @@ final class Placement {
         for (Shard shard : shards) {
             if (shard.masterMachine() < 0) {
                 return Plan.waiting("the master of " + shard.name() + " has failed");
+            } else if (ignoresDemotion(shard)) {
+                return new Plan(
+                        List.of(Step.of(reportOf(shard.master()), Step.RAISES_EPOCH, "BUMPEPOCH")),
+                        "a replica of " + shard.name() + " is still known as a master");
             } else if (!shard.replicas().stream().allMatch(seen::canBePromoted)) {
                 return Plan.waiting("a replica of " + shard.name() + " is not in sync");
             } else if (shard.master().openSlots()) {
@@ -83,6 +87,16 @@ final class Placement {
             return Plan.waiting("a machine is closing");
         }
         return rearrange();
+    }
+
+    /** Valkey ignores that a master has become a replica for as long as its new master has a lower epoch. */
+    private boolean ignoresDemotion(Shard shard) {
+        return shard.replicas().stream()
+                .flatMap(replica -> seen.reports().stream().map(node -> node.entry(replica.id())))
+                .anyMatch(entry -> entry != null
+                        && entry.isMaster()
+                        && entry.slots().isEmpty()
+                        && entry.epoch() > shard.master().epoch());
     }
 
     private Plan rearrange() {

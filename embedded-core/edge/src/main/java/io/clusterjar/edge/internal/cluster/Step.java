@@ -10,6 +10,9 @@ import java.util.stream.Stream;
  * @param event the text to log when the command has been executed, or an empty string
  */
 record Step(NodeReport node, List<String> command, String event) {
+    /** The event of a repair that is executed only if gossip has had ample time and changed nothing. */
+    static final String RAISES_EPOCH = "raises its epoch, so that the other nodes accept its replica";
+
     /** Creates a step from the arguments of {@code CLUSTER}. */
     static Step of(NodeReport node, String event, Object... arguments) {
         return new Step(

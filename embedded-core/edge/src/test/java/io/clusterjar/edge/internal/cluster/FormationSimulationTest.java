@@ -33,7 +33,7 @@ class FormationSimulationTest {
     private static final int KEYS = 24;
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 2, 3})
+    @ValueSource(longs = {0, 3, 509})
     void shouldConvergeWithoutWipingACopy(long seed) {
         new Run(seed).check();
     }
