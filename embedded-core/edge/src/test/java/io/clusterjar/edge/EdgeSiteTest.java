@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,5 +39,18 @@ class EdgeSiteTest {
         assertThatThrownBy(() -> EdgeSite.start(EdgeRedis.builder(directory)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("needs peers");
+    }
+
+    @Test
+    void shouldNameThePeerWhenItIsMissing() {
+        List<String> messages = new CopyOnWriteArrayList<>();
+        try (EdgeSite site = EdgeSite.start(options().listener(event -> messages.add(event.message())))) {
+            String peer = ":" + site.nodes(1).get(0).port() + " (";
+            messages.clear();
+            site.nodes(1).forEach(ClusterNode::crash);
+
+            site.deployment().await().until("an event names the peer", () -> messages.stream()
+                    .anyMatch(text -> text.startsWith("is waiting for peers") && text.contains(peer)));
+        }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ChronicleStorage;
+import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.LocalClient;
@@ -107,5 +108,36 @@ class ExistingDirectoryTest {
                 .start()) {
             assertThat(redis.client().get("k")).isEqualTo("v");
         }
+    }
+
+    @Test
+    void shouldSuggestTheParentWhenGivenTheDirectoryOfANode() {
+        EdgeRedis.builder(directory).start().close();
+
+        assertThatThrownBy(() ->
+                        EdgeRedis.builder(directory.resolve("node-1")).start().close())
+                .hasMessageEndingWith("Use its parent, " + directory);
+        assertThat(directory.resolve("node-1/node-1")).doesNotExist();
+    }
+
+    @Test
+    void shouldNamePeersWhenTheDirectoryIsStandalone() {
+        EdgeRedis.builder(directory).start().close();
+
+        EdgeRedisBuilder clustered =
+                EdgeRedis.builder(directory).port(7001).peers("127.0.0.1:7001", "127.0.0.1:7011", "127.0.0.1:7021");
+        assertThatThrownBy(() -> clustered.start().close()).hasMessageContaining("Remove peers(..)");
+    }
+
+    @Test
+    void shouldNamePeersWhenTheDirectoryBelongsToACluster() {
+        EmbeddedCluster.builder()
+                .unformed(2)
+                .engine(NodeEngine.EMBEDDED)
+                .directory(directory)
+                .start()
+                .close();
+
+        assertThatThrownBy(() -> EdgeRedis.builder(directory).start().close()).hasMessageContaining("Set peers(..)");
     }
 }

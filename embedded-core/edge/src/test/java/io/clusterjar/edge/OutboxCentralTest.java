@@ -210,4 +210,20 @@ class OutboxCentralTest {
             }
         }
     }
+
+    @Test
+    void shouldExplainWhenThePasswordIsMissingOrWrong() {
+        try (EmbeddedRedis central = EmbeddedRedis.builder().password("secret").start()) {
+            Upstream upstream = upstream(central.initialMaster());
+            try (EdgeRedis edge = fixture.machine(directory, upstream).start()) {
+                add(edge, 0, 1);
+                fixture.awaitLog(central, "requires a password. Set password(..)");
+            }
+            try (EdgeRedis edge =
+                    fixture.machine(directory, upstream.password("wrong")).start()) {
+                fixture.awaitLog(central, "user is disabled. It keeps 1 events");
+                assertThat(edge.health().isReady()).isTrue();
+            }
+        }
+    }
 }

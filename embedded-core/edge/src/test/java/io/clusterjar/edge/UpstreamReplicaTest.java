@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.Tls;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.deployment.Server;
@@ -196,6 +197,22 @@ class UpstreamReplicaTest {
                     .replicaOf(Upstream.at(HOST, tlsPort).password("secret").tls(ring.authorityFile())));
         } finally {
             ring.delete();
+        }
+    }
+
+    @Test
+    void shouldAdviseTheVersionWhenTheUpstreamIsNewer() {
+        String advice = "set version(ServerVersion.REDIS_8_8) or --server-version redis-8.8";
+        try (EmbeddedRedis central = central(EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8))) {
+            EdgeRedisBuilder builder = edge().replicaOf(Upstream.at(HOST, central.port()));
+            try (EdgeRedis edge = builder.start()) {
+                central.await().until("the health has the cause", () -> edge.health().reasons().stream()
+                        .anyMatch(reason -> reason.contains("RDB format version") && reason.contains(advice)));
+            }
+            assertThat(CapturedLog.lines())
+                    .anyMatch(line -> line.contains("Failed trying to load") && line.contains(advice))
+                    .noneMatch(line -> line.contains("-Dclusterjar.version"));
+            assertReplicates(builder.version(ServerVersion.REDIS_8_8));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.cluster.election.VoteDecision;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.persistence.rdb.VersionAdvice;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.NodeLog;
 import io.clusterjar.internal.timeline.EventKind;
@@ -107,7 +108,7 @@ final class EventTrace implements InstanceTrace {
 
     private void log(Level level, String text) {
         if (LOG.isLoggable(level)) {
-            LOG.log(level, node + ": " + text);
+            LOG.log(level, node + ": " + (launcher.isProduction() ? VersionAdvice.forEdge(text) : text));
         }
     }
 

@@ -163,6 +163,10 @@ public final class Launcher implements AutoCloseable {
         return runtime;
     }
 
+    boolean isProduction() {
+        return spec.production();
+    }
+
     /** Returns all nodes in the order in which they were added. */
     public List<ManagedNode> nodes() {
         return roster.present();

@@ -347,6 +347,7 @@ final class ReplicaRole implements MasterLink.Owner {
             if (failure != null) {
                 linkLog.loadFailed(failure, loaded.isUnsupported() ? backoff.onRefused(env.monotonicMs()) : 0);
                 whenLoaded.onLoaded(false);
+                linkFailure = failure; // the link has ended without a reason of its own
                 return;
             }
             replication.replicas().disconnectAll();

@@ -33,6 +33,9 @@ final class ClusterDriver {
 
         /** Called after each round with what keeps the cluster from its placement, or an empty string. */
         void onState(String pending);
+
+        /** Called in each round with the peers that did not answer, each followed by its cause in parentheses. */
+        default void onMissing(List<String> peers) {}
     }
 
     private final ClusterSettings settings;
@@ -66,6 +69,7 @@ final class ClusterDriver {
             return IDLE_PERIOD_MS;
         }
         Observation seen = observer.observe(own);
+        listener.onMissing(seen.missing());
         Map<Address, Server> local = findOwnNodes(seen);
         Plan plan = local.isEmpty()
                 ? Plan.waiting("this machine does not answer at any address of the peers"

@@ -5,6 +5,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.internal.machine.DataDirectory;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.edge.internal.machine.MachineSettings;
@@ -34,6 +35,7 @@ public final class ClusterLauncher {
 
     /** Starts a machine that owns its nodes. */
     public static Machine start(MachineSettings settings, ClusterSettings cluster) {
+        DataDirectory.check(settings, true);
         EmbeddedClusterBuilder builder = MachineLauncher.configure(
                 EmbeddedCluster.builder().unformed(cluster.nodeCount()).openBus(), settings);
         Handles.settings(builder).addCompletion(resolved -> {

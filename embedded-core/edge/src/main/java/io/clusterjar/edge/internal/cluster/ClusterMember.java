@@ -174,6 +174,18 @@ public final class ClusterMember implements AutoCloseable {
 
     private final class Reporter implements ClusterDriver.Listener {
         private boolean settled;
+        private List<String> missing = List.of();
+
+        /** Ignores a change of the cause, because network errors vary during one outage. */
+        @Override
+        public void onMissing(List<String> peers) {
+            List<String> names =
+                    peers.stream().map(peer -> peer.split(" \\(", 2)[0]).toList();
+            if (!missing.containsAll(names)) {
+                monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, null, "is waiting for peers: " + String.join("; ", peers));
+            }
+            missing = names;
+        }
 
         @Override
         public void onStep(Server node, String text, boolean warning) {

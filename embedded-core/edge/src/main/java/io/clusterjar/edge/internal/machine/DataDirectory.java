@@ -7,23 +7,56 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.runtime.os.FileDisk;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Prepares the directory of a standalone node, which may have been written with other options. */
-final class DataDirectory {
+/** Checks and prepares a machine's directory, which may have been written with other options. */
+public final class DataDirectory {
     private static final String NODE = "node-1";
     /** The file from which Chronicle storage starts, with or without an AOF. */
     private static final String CHECKPOINT = "checkpoint";
 
+    private static final String RECORD = "deployment.conf";
     private static final String COPY = "rdb-to-aof.tmp";
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private DataDirectory() {}
 
+    /** Refuses the subdirectory of a node, and a directory whose topology differs in the use of peers. */
+    public static void check(MachineSettings settings, boolean hasPeers) {
+        Path directory = settings.directory().toAbsolutePath().normalize();
+        String subject = "directory=" + settings.directory();
+        if (!Files.isRegularFile(directory.resolve(RECORD))) {
+            if (String.valueOf(directory.getFileName()).matches("node-\\d+")
+                    && Files.isDirectory(directory)
+                    && Files.isRegularFile(directory.resolveSibling(RECORD))) {
+                throw new IllegalArgumentException(
+                        subject + " is the subdirectory of one node. Use its parent, " + directory.getParent());
+            }
+            return;
+        }
+        String topology;
+        try {
+            topology = Files.readString(directory.resolve(RECORD), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new StartFailedException(settings.name() + " cannot start: " + e, e);
+        }
+        if (hasPeers && topology.startsWith("a standalone")) {
+            throw new IllegalArgumentException(subject + " contains a standalone node, which cannot join a cluster."
+                    + " Remove peers(..) to open it, or use an empty directory for the cluster");
+        }
+        if (!hasPeers && topology.contains("a cluster of their own accord")) {
+            throw new IllegalArgumentException(subject + " contains a machine of a cluster."
+                    + " Set peers(..) to open it, or use an empty directory for a standalone node");
+        }
+    }
+
+    /** Prepares the directory of a standalone node. */
     static void prepare(MachineSettings settings, ServerConfig config) {
         Path directory = settings.directory().resolve(NODE);
         if (!Files.isDirectory(directory)) {

@@ -27,6 +27,7 @@ public final class MachineLauncher {
      * @param beforeStart receives the node's checked configuration, before the directory is locked or changed
      */
     public static Machine start(MachineSettings settings, Consumer<ServerConfig> beforeStart) {
+        DataDirectory.check(settings, false);
         ProductionConfig production = new ProductionConfig(settings);
         DeploymentSpec spec =
                 configure(EmbeddedRedis.builder(), settings, production).spec();

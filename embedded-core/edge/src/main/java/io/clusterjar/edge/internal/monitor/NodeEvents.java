@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.monitor;
 import io.clusterjar.NodeState;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.engine.node.NodeVitals;
+import io.clusterjar.engine.persistence.rdb.VersionAdvice;
 import io.clusterjar.internal.deployment.DiskSpace;
 import io.clusterjar.internal.deployment.OperationalState;
 import java.util.Objects;
@@ -143,6 +144,6 @@ final class NodeEvents {
     }
 
     static String suffix(@Nullable String cause) {
-        return cause == null ? "" : ": " + cause;
+        return cause == null ? "" : ": " + VersionAdvice.forEdge(cause);
     }
 }

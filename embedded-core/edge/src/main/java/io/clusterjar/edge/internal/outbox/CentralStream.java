@@ -120,6 +120,9 @@ final class CentralStream {
     private void learnTopology() throws IOException {
         Route<Address> route = client.route(settings.slot(), node);
         Reply slots = client.execute(route, Bytes.utf8("CLUSTER"), Bytes.utf8("SLOTS"));
+        if (slots.isError() && slots.text().startsWith("NOAUTH")) { // a batch would only get its connection reset
+            throw new RejectedException(slots.readableText());
+        }
         node = route.node();
         connections.learn(slots, node);
     }

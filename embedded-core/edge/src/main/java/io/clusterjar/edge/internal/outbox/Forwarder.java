@@ -177,7 +177,7 @@ final class Forwarder implements AutoCloseable {
             return;
         }
         boolean isLocal = cause instanceof ClusterjarException;
-        String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        String reason = describe(cause);
         String message = isLocal ? reason : "The outbox cannot deliver to " + target + ": " + reason;
         monitor.setCondition(CONDITION, isLocal ? Impact.NOT_READY : Impact.DEGRADED, message);
         // Network errors vary during one outage, so they count as one failure.
@@ -189,6 +189,15 @@ final class Forwarder implements AutoCloseable {
         long delayMs = ThreadLocalRandom.current().nextLong(backoffMs / 2, backoffMs + 1);
         backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
         closed.await(delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns the cause without a final full stop. */
+    private static String describe(Throwable cause) {
+        String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        if (text.startsWith("NOAUTH")) {
+            return "the server requires a password. Set password(..) on the outbox's Upstream";
+        }
+        return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
     }
 
     /** Names the outbox's node, which has its own rate limit, so that a flapping link cannot suppress the warning. */

@@ -72,4 +72,9 @@ public final class VersionAdvice {
         return "select ServerVersion." + profile.name() + ", -Dclusterjar.version=" + profile.id()
                 + " or --server-version " + profile.id();
     }
+
+    /** Adapts each {@link #select} in a text to an edge machine, which ignores the system property. */
+    public static String forEdge(String text) {
+        return text.replaceAll("select (ServerVersion\\.\\w+), -Dclusterjar\\.version=\\S+", "set version($1)");
+    }
 }
