@@ -10,6 +10,7 @@ import io.clusterjar.testing.RespClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Follows the manual's steps by which real servers take over a site, while the in-process client writes. */
 @Tag("slow")
 class MoveToRealServersTest {
+    /** Longer than twice the node timeout, for which a master refuses a second vote about one shard. */
+    private static final long FAILOVER_RETRY_NS = 12_000_000_000L;
+
     private static final String PASSWORD = "secret";
     private static final int KEYS = 300;
 
@@ -87,10 +91,25 @@ class MoveToRealServersTest {
         Poll.until(server + " is in sync", () -> call(server, "INFO", "replication")
                 .contains("master_link_status:up"));
         awaitEveryMachine(site, server, "slave");
+        Poll.until(server + " knows every master", () -> call(server, "CLUSTER", "INFO")
+                .contains("cluster_slots_ok:16384"));
 
-        assertThat(call(server, "CLUSTER", "FAILOVER")).contains("OK");
+        failOver(server);
 
         awaitEveryMachine(site, server, "master");
+    }
+
+    /** Repeats the command as an operator does, because Redis abandons a manual failover that lacks votes. */
+    private static void failOver(RealRedis server) throws Exception {
+        assertThat(call(server, "CLUSTER", "FAILOVER")).contains("OK");
+        AtomicLong requestedNs = new AtomicLong(System.nanoTime());
+        Poll.until(server + " is a master", () -> {
+            if (System.nanoTime() - requestedNs.get() > FAILOVER_RETRY_NS) {
+                requestedNs.set(System.nanoTime());
+                assertThat(call(server, "CLUSTER", "FAILOVER")).containsAnyOf("OK", "to a replica");
+            }
+            return call(server, "INFO", "replication").contains("role:master");
+        });
     }
 
     /** Waits until every node that can vote knows the server in a role. */
