@@ -39,36 +39,6 @@ public record MachineSettings(
         listeners = List.copyOf(listeners);
     }
 
-    /** Creates settings without listeners. */
-    public MachineSettings(
-            String name,
-            Path directory,
-            Storage storage,
-            @Nullable String bind,
-            int port,
-            @Nullable String password,
-            @Nullable TlsFiles tls,
-            ServerVersion version,
-            List<Map.Entry<String, String>> parameters,
-            List<Path> configFiles,
-            @Nullable Path aclFile,
-            @Nullable UpstreamSettings upstream) {
-        this(
-                name,
-                directory,
-                storage,
-                bind,
-                port,
-                password,
-                tls,
-                version,
-                parameters,
-                configFiles,
-                aclFile,
-                upstream,
-                List.of());
-    }
-
     /** Returns the name and the directory, without the credentials. */
     @Override
     public String toString() {

@@ -61,7 +61,8 @@ public final class OutboxService implements AutoCloseable {
                 List.of(Map.entry("appendfsync", "always")),
                 List.of(),
                 null,
-                null);
+                null,
+                List.of());
         Machine storage = machine.closeLater(MachineLauncher.start(own));
         storage.removeShutdownHook(); // the machine closes it, after the forwarder
         return machine.closeLater(
