@@ -38,7 +38,7 @@ public interface OptionType<T> {
     OptionType<ServerVersion> VERSION = (label, raw) ->
             raw instanceof String id ? ServerVersion.parse(id) : (ServerVersion) single(label, raw, "version");
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings("unchecked") // front ends pass either lines or a map of strings
     OptionType<Map<String, String>> PARAMETERS = (label, raw) -> raw instanceof String[] lines
             ? RedisParameters.parse(label, List.of(lines), false)
             : (Map<String, String>) raw;

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The {@code edge} command. It runs a machine until the JVM is told to stop. */
+/** The {@code edge} command. It runs a machine until SIGTERM or Ctrl-C. */
 @Command(
         name = "edge",
         description = {
