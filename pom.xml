@@ -47,6 +47,7 @@
     <module>embedded-spring</module>
     <module>samples</module>
     <module>samples/shop</module>
+    <module>samples/billing</module>
   </modules>
 
   <properties>
@@ -71,6 +72,7 @@
 
     <!-- Run-time dependencies. -->
     <agrona.version>2.6.0</agrona.version>
+    <asm.version>9.9.1</asm.version>
     <httpcore5.version>5.4.4</httpcore5.version>
     <jackson.version>2.22.3</jackson.version>
     <jctools.version>4.0.7</jctools.version>
@@ -165,6 +167,11 @@
       <dependency>
         <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-control</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-agent</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

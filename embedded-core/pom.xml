@@ -26,6 +26,7 @@
     <module>control</module>
     <module>cli</module>
     <module>junit4</module>
+    <module>agent</module>
     <module>bom</module>
   </modules>
 

@@ -72,6 +72,11 @@
       </dependency>
       <dependency>
         <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-edge</artifactId>
         <version>${project.version}</version>
       </dependency>
