@@ -148,20 +148,6 @@ final class SeedRun implements Run, DeploymentListener {
         watches.add(new NamedWatch(name, invariant.begin(this)));
     }
 
-    /**
-     * A watch and the name of its invariant. Only a failed assertion counts as a violation of that invariant. Otherwise
-     * the shrinker could mistake a watch that crashes on a smaller cluster for the original failure.
-     */
-    private record NamedWatch(String invariant, Invariant.Watch watch) {
-        void invoke(Consumer<Invariant.Watch> callback) {
-            try {
-                callback.accept(watch);
-            } catch (AssertionError e) {
-                throw new InvariantViolation(invariant, String.valueOf(e), e);
-            }
-        }
-    }
-
     private SeedResult result() {
         InvariantViolation failure = violation;
         List<String> events = failure == null
