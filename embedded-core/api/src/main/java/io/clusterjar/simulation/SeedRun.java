@@ -2,6 +2,7 @@ package io.clusterjar.simulation;
 
 import io.clusterjar.Fault;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.AppWorkload;
 import io.clusterjar.access.Handles;
 import io.clusterjar.check.ClusterListener;
 import io.clusterjar.check.History;
@@ -14,6 +15,7 @@ import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.fault.spec.LegacySyntax;
 import io.clusterjar.internal.launch.DeploymentListener;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.plan.PlanExecutor;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.disk.FaultyDisk;
@@ -121,6 +123,32 @@ final class SeedRun implements Run, DeploymentListener {
     }
 
     SeedResult play(Workload workload) {
+        if (!(workload instanceof AppWorkload application)) {
+            return playPhases(workload);
+        }
+        SeedResult result;
+        try {
+            result = playPhases(workload);
+        } finally {
+            end(application);
+        }
+        return result.passed() && violation != null ? result() : result;
+    }
+
+    private void end(AppWorkload application) {
+        Handles.deployment(deployment).allInstances().forEach(AppInstance::detach);
+        InvariantViolation first = violation;
+        try {
+            application.end(this);
+        } catch (RuntimeException | Error e) {
+            if (first != null) {
+                first.addSuppressed(e);
+            }
+            handleFailure(e);
+        }
+    }
+
+    private SeedResult playPhases(Workload workload) {
         runGuarded(() -> {
             settings.invariants.forEach(this::addWatch);
             executor.start(plan, settings.duration);

@@ -185,6 +185,11 @@ final class EventLoop implements NetworkLoop {
         }
     }
 
+    /** Adds a value to the trace hash. Called only in virtual time. */
+    void traceValue(long value) {
+        traceHash = mix(traceHash, value);
+    }
+
     @Override
     public void trace(byte[] bytes, int lengthBytes) {
         if (!traced) {

@@ -35,6 +35,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     public static final String BACKGROUND_SOURCE = "a network task or test timer";
 
     private final List<EventLoop> loops = List.of(new EventLoop(0, time(), null, this::taskFailed));
+    private final RunTrace trace = new RunTrace(loops.get(0));
     private final Thread owner = Thread.currentThread();
     private Runnable afterIteration = () -> {};
     private final SimThreads threads = new SimThreads(new ThreadRuntime());
@@ -91,6 +92,11 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     /** Returns a rolling 64-bit hash of all events, for checking that two runs are identical. */
     public long traceHash() {
         return loops.get(0).traceHash();
+    }
+
+    /** Returns the input of the trace hash for the events of simulated applications. */
+    public RunTrace trace() {
+        return trace;
     }
 
     /** Fails the run after an error that belongs to no node. */

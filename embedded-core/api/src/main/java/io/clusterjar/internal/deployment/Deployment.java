@@ -18,6 +18,8 @@ import io.clusterjar.internal.managed.EndpointRecord;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.internal.reshard.HeldMigration;
+import io.clusterjar.internal.simulation.app.AppInstance;
+import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.internal.timeline.EventKind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ public final class Deployment {
     private final DeploymentTopology topology;
     private final List<HeldMigration> heldMigrations = new CopyOnWriteArrayList<>();
     private volatile @Nullable ControlPlane controlPlane;
+    private volatile @Nullable AppInstances instances;
 
     public Deployment(Launcher launcher, Function<Deployment, DeploymentTopology> topologyOf) {
         this.launcher = launcher;
@@ -94,6 +97,22 @@ public final class Deployment {
 
     public ClientViews views() {
         return views;
+    }
+
+    /** Returns the registry of application instances, which is created on first use. */
+    public AppInstances instances() {
+        return callAtSafepoint(() -> {
+            if (instances == null) {
+                instances = new AppInstances(this);
+            }
+            return instances;
+        });
+    }
+
+    /** Returns the application instances. Only a simulation of an application has any. */
+    public List<AppInstance> allInstances() {
+        AppInstances registry = instances;
+        return registry == null ? List.of() : registry.all();
     }
 
     public ChaosController chaos() {

@@ -1,0 +1,27 @@
+package io.clusterjar.access;
+
+import io.clusterjar.internal.simulation.app.AppInstances;
+import io.clusterjar.simulation.Run;
+import io.clusterjar.simulation.Workload;
+import java.util.List;
+
+/**
+ * A workload that runs application instances. Fault mixes also hit its instances, and a failing seed is run again
+ * before it is reported. {@link #start} registers each instance with {@link #instancesOf}.
+ */
+public interface AppWorkload extends Workload {
+    /** Returns the client names of the instances, which are the same in every run. */
+    List<String> instanceNames();
+
+    /**
+     * Releases what {@link #start} has created. Called once per run on its owner thread, after the result is known and
+     * before the deployment closes, also after a violation and if {@code start} threw. An exception fails a run that
+     * had passed.
+     */
+    void end(Run run);
+
+    /** Returns the instances of a run. */
+    static AppInstances instancesOf(Run run) {
+        return Handles.deployment(run.deployment()).instances();
+    }
+}

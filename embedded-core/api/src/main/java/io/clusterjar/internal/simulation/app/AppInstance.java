@@ -1,0 +1,223 @@
+package io.clusterjar.internal.simulation.app;
+
+import io.clusterjar.ActiveFault.Kind;
+import io.clusterjar.Fault;
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.timeline.EventKind;
+import io.clusterjar.internal.timeline.TimelineLane;
+import io.clusterjar.internal.timeline.TimelineRecorder;
+import io.clusterjar.runtime.ViewPorts;
+import io.clusterjar.runtime.VirtualTimeRuntime;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application instance: its state, its faults and its lane in the timeline. As on a node, at most one fault of each
+ * kind is active, and a crash ends a pause. Used only by the thread that has control.
+ */
+public final class AppInstance {
+    /** The time after which a process that has exited is restarted, as a supervisor would do. */
+    public static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+
+    /** The state of the process. */
+    public enum State {
+        RUNNING,
+        PAUSED,
+        DOWN
+    }
+
+    private final Deployment deployment;
+    private final VirtualTimeRuntime runtime;
+    private final TimelineRecorder recorder;
+    private final TimelineLane lane;
+    private final AppProcess process;
+    private final Map<Kind, InstanceFault> faults = new EnumMap<>(Kind.class);
+    private State state = State.RUNNING;
+    private Duration skew = Duration.ZERO;
+    private int restarts;
+    private String lastError = "";
+    private boolean detached;
+
+    AppInstance(Deployment deployment, String name, AppProcess process) {
+        this.deployment = deployment;
+        this.runtime = VirtualTimeRuntime.of(deployment.launcher().runtime());
+        this.recorder = deployment.launcher().recorder();
+        this.lane = recorder.lane(name, TimelineLane.Type.CLIENT);
+        this.process = process;
+        record(EventKind.STARTED, ViewPorts.endpoint(name));
+    }
+
+    public String name() {
+        return lane.name();
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /** Injects a pause, crash or skew whose selector is this instance. Returns null if the state does not allow it. */
+    public @Nullable Fault inject(FaultValue fault) {
+        return switch (fault.kind()) {
+            case PAUSE -> state == State.RUNNING ? pause(fault) : null;
+            case CRASH -> state == State.DOWN ? null : crash(fault);
+            case SKEW -> {
+                InstanceFault injected = add(fault, () -> setSkew(Duration.ZERO));
+                setSkew(fault.duration("offset"));
+                yield injected;
+            }
+            default -> throw new IllegalArgumentException(fault + " is not a fault of an application instance");
+        };
+    }
+
+    private Fault pause(FaultValue fault) {
+        InstanceFault injected = add(fault, () -> {
+            enter(State.RUNNING, EventKind.RESUMED, "");
+            process.resume();
+        });
+        if (fault.has("duration")) {
+            runtime.after(fault.duration("duration"), injected::close);
+        }
+        enter(State.PAUSED, EventKind.PAUSED, "");
+        process.pause();
+        return injected;
+    }
+
+    private Fault crash(FaultValue fault) {
+        forget(Kind.PAUSE);
+        InstanceFault injected = add(fault, this::restart);
+        enter(State.DOWN, EventKind.CRASHED, "");
+        process.kill();
+        return injected;
+    }
+
+    private void restart() {
+        restarts++;
+        enter(State.RUNNING, EventKind.STARTED, ViewPorts.endpoint(name()));
+        process.start();
+    }
+
+    private void setSkew(Duration offset) {
+        skew = offset;
+        recorder.record(EventKind.CLOCK_SKEWED, lane, null, offset.toMillis(), 0, 0);
+        process.skew(offset);
+    }
+
+    /**
+     * Records that the process has ended by itself, for example because Redis was unreachable at start-up. The caller
+     * ends its threads and connections. It is restarted after {@link #RESTART_DELAY}.
+     */
+    public void exited(String reason) {
+        if (state != State.DOWN && !detached) {
+            forget(Kind.PAUSE);
+            lastError = reason;
+            enter(State.DOWN, EventKind.FAILED, reason);
+            runtime.after(RESTART_DELAY, () -> {
+                if (!detached) {
+                    restart();
+                }
+            });
+        }
+    }
+
+    /** Marks a failure of this instance in the timeline and the report. The caller fails the run. */
+    public void failed(String message) {
+        lastError = message;
+        recorder.record(EventKind.VIOLATION, lane, null, message);
+    }
+
+    /** Stops calling the process, because the run has ended. */
+    public void detach() {
+        detached = true;
+    }
+
+    /** Returns the name and the state, for the failure report. */
+    public String describe() {
+        return name()
+                + switch (state) {
+                    case RUNNING -> " running";
+                    case PAUSED -> " paused";
+                    case DOWN -> " down";
+                }
+                + (restarts == 0 ? "" : " restarts " + restarts)
+                + (skew.isZero() ? "" : " skew " + Durations.format(skew))
+                + lastError
+                        .lines()
+                        .findFirst()
+                        .map(line -> " last error: " + line)
+                        .orElse("");
+    }
+
+    private void enter(State next, EventKind event, String text) {
+        state = next;
+        record(event, text);
+    }
+
+    private void record(EventKind event, String text) {
+        recorder.record(event, lane, null, text);
+        runtime.trace().event(name(), "supervisor", event.label(), restarts);
+    }
+
+    private InstanceFault add(FaultValue fault, Runnable heal) {
+        forget(fault.kind());
+        InstanceFault added = deployment.faultRegistry().inject(fault, null, () -> new InstanceFault(fault, heal));
+        faults.put(fault.kind(), added);
+        return added;
+    }
+
+    /** Ends the fault of this kind without reverting it. */
+    private void forget(Kind kind) {
+        InstanceFault fault = faults.remove(kind);
+        if (fault != null) {
+            fault.active = false;
+            deployment.faultRegistry().remove(fault);
+        }
+    }
+
+    /** Resumes or restarts the process, and corrects its clock. */
+    public void heal() {
+        for (Kind kind : new Kind[] {Kind.SKEW, Kind.PAUSE, Kind.CRASH}) {
+            InstanceFault fault = faults.get(kind);
+            if (fault != null) {
+                fault.close();
+            }
+        }
+    }
+
+    private final class InstanceFault implements Fault {
+        private final FaultValue value;
+        private final Runnable heal;
+        private volatile boolean active = true;
+
+        InstanceFault(FaultValue value, Runnable heal) {
+            this.value = value;
+            this.heal = heal;
+        }
+
+        @Override
+        public boolean isActive() {
+            return active && !runtime.isClosed();
+        }
+
+        @Override
+        public void close() {
+            if (isActive() && !detached) {
+                forget(value.kind());
+                heal.run();
+            }
+        }
+
+        @Override
+        public String description() {
+            return value.toString();
+        }
+
+        @Override
+        public String toString() {
+            return value.toString();
+        }
+    }
+}
