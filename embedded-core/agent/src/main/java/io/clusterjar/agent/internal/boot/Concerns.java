@@ -1,0 +1,26 @@
+package io.clusterjar.agent.internal.boot;
+
+import io.clusterjar.agent.internal.rewrite.Rules;
+
+/** The list of everything that registers rules. Class visitors run in this order. */
+final class Concerns {
+    private Concerns() {}
+
+    static Rules rules() {
+        Rules rules = new Rules();
+
+        // Static fields
+
+        // Randomness and identity hashes
+
+        // Threads and monitors
+
+        // Time
+
+        // Network
+
+        // System properties, exit and static initializers
+
+        return rules;
+    }
+}

@@ -1,0 +1,74 @@
+package io.clusterjar.agent.internal.loader;
+
+import java.security.SecureClassLoader;
+import java.util.jar.Attributes;
+import java.util.jar.Manifest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the application and its libraries again, rewritten. The JDK, clusterjar, JUnit and all resources come from the
+ * test's class loader. Thread-safe.
+ */
+public final class ApplicationLoader extends SecureClassLoader {
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final ClassPath classPath;
+
+    ApplicationLoader(ClassPath classPath) {
+        super(classPath.source());
+        this.classPath = classPath;
+    }
+
+    /** Returns this loader's version of a class of the test's class path, without initializing it. */
+    public Class<?> reload(Class<?> type) {
+        try {
+            return type.isPrimitive() ? type : Class.forName(type.getName(), false, this);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalArgumentException("class=" + type.getName() + " must be on the test's class path", e);
+        }
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            ClassPath.Definition definition = classPath.find(name.replace('.', '/'));
+            return definition == null ? getParent().loadClass(name) : define(name, definition);
+        }
+    }
+
+    private Class<?> define(String name, ClassPath.Definition definition) {
+        Manifest manifest = definition.root().manifest();
+        int dot = name.lastIndexOf('.');
+        if (manifest != null && dot > 0) {
+            definePackageOnce(name.substring(0, dot), manifest);
+        }
+        byte[] bytes = definition.bytes();
+        return defineClass(name, bytes, 0, bytes.length, definition.root().codeSource());
+    }
+
+    private synchronized void definePackageOnce(String name, Manifest manifest) {
+        if (getDefinedPackage(name) == null) {
+            definePackage(
+                    name,
+                    attribute(manifest, name, Attributes.Name.SPECIFICATION_TITLE),
+                    attribute(manifest, name, Attributes.Name.SPECIFICATION_VERSION),
+                    attribute(manifest, name, Attributes.Name.SPECIFICATION_VENDOR),
+                    attribute(manifest, name, Attributes.Name.IMPLEMENTATION_TITLE),
+                    attribute(manifest, name, Attributes.Name.IMPLEMENTATION_VERSION),
+                    attribute(manifest, name, Attributes.Name.IMPLEMENTATION_VENDOR),
+                    null);
+        }
+    }
+
+    private static @Nullable String attribute(Manifest manifest, String packageName, Attributes.Name key) {
+        Attributes section = manifest.getAttributes(packageName.replace('.', '/') + "/");
+        String value = section == null ? null : section.getValue(key);
+        return value != null ? value : manifest.getMainAttributes().getValue(key);
+    }
+}

@@ -1,0 +1,77 @@
+package io.clusterjar.agent.internal.loader;
+
+import io.clusterjar.agent.internal.boot.Agent;
+import io.clusterjar.agent.internal.rewrite.Rules;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Keeps application class loaders between runs, so that their classes stay loaded and compiled. A run leases one
+ * loader, and runs in parallel get different ones. The pool holds no thread and no open file. Thread-safe.
+ */
+public final class LoaderPool implements AutoCloseable {
+    private final ClassPath classPath;
+    private final Deque<ApplicationLoader> idle = new ArrayDeque<>();
+    private boolean closed;
+
+    /**
+     * Installs the agent and creates a pool over the class path of a test's class loader.
+     *
+     * @throws IllegalStateException if the JVM was started without the agent, or the JDK is not supported
+     */
+    public LoaderPool(ClassLoader source) {
+        this(source, Agent.install());
+    }
+
+    LoaderPool(ClassLoader source, Rules rules) {
+        this.classPath = new ClassPath(source, rules);
+    }
+
+    /** Returns the idle loader that was used last, or a new one. */
+    public synchronized Lease lease() {
+        if (closed) {
+            throw new IllegalStateException("The pool of application class loaders is closed");
+        }
+        return new Lease(idle.isEmpty() ? new ApplicationLoader(classPath) : idle.pop());
+    }
+
+    /** Drops the idle loaders. Leased ones are dropped when their leases end. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        idle.clear();
+    }
+
+    /** The exclusive use of one loader. */
+    public final class Lease implements AutoCloseable {
+        private final ApplicationLoader loader;
+        private boolean ended;
+
+        private Lease(ApplicationLoader loader) {
+            this.loader = loader;
+        }
+
+        /** Returns the leased loader. */
+        public ApplicationLoader loader() {
+            return loader;
+        }
+
+        /** Ends the lease without returning the loader, for example because a stuck thread still uses it. */
+        public void discard() {
+            synchronized (LoaderPool.this) {
+                ended = true;
+            }
+        }
+
+        /** Returns the loader to the pool, unless the lease has ended. */
+        @Override
+        public void close() {
+            synchronized (LoaderPool.this) {
+                if (!ended && !closed) {
+                    idle.push(loader);
+                }
+                ended = true;
+            }
+        }
+    }
+}
