@@ -1,6 +1,7 @@
 package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.util.CleanupSteps;
@@ -290,6 +291,11 @@ public final class VirtualTimeRuntime extends NodeRuntime {
         @Override
         public boolean advance(long durationNs, BooleanSupplier condition) {
             return VirtualTimeRuntime.this.advance(durationNs, condition);
+        }
+
+        @Override
+        public boolean isSimulated(Address address) {
+            return registry().isKnown(address);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.simthread;
 
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
@@ -27,6 +28,9 @@ public interface SimThreadRuntime {
 
     /** Advances by {@code durationNs} or until {@code condition} holds. Returns true if it held. */
     boolean advance(long durationNs, BooleanSupplier condition);
+
+    /** Returns true if a node listens on the address, or did so before it stopped. */
+    boolean isSimulated(Address address);
 
     /** Starts a client process at a network endpoint. */
     Host start(String endpoint);

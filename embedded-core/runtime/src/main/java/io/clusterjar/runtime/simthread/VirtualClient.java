@@ -47,6 +47,11 @@ public final class VirtualClient {
         return process().timers();
     }
 
+    /** Returns true if a node listens on the address, or did so before it stopped. */
+    public boolean isSimulated(Address address) {
+        return runtime.isSimulated(address);
+    }
+
     /** Opens a stream to a node. The handler is called in event order, never inside this call. */
     public Stream connect(Address to, StreamHandler handler) {
         return process().net().connect(Listener.ofClients(to), handler);

@@ -14,8 +14,20 @@ final class VirtualSocket extends Socket {
     }
 
     static VirtualSocket of(VirtualClient client) {
+        Signal changed = client.threads().signal();
+        VirtualConnection.Owner owner = new VirtualConnection.Owner() {
+            @Override
+            public void onChange() {
+                changed.raise();
+            }
+
+            @Override
+            public boolean awaitChange(long untilNs) {
+                return changed.await(untilNs);
+            }
+        };
         try {
-            return new VirtualSocket(new VirtualSocketImpl(client));
+            return new VirtualSocket(new VirtualSocketImpl(new VirtualConnection(client, owner)));
         } catch (SocketException e) {
             throw new IllegalStateException("Cannot create a simulated socket", e);
         }

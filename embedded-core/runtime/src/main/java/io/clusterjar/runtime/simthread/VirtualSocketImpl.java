@@ -1,91 +1,27 @@
 package io.clusterjar.runtime.simthread;
 
-import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.port.net.CloseCause;
-import io.clusterjar.engine.port.net.Stream;
-import io.clusterjar.engine.port.net.StreamHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketImpl;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.net.SocketOption;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
-/**
- * The implementation of {@link VirtualSocket}. Received data is buffered until it is read. Writes never block, however
- * slow the link is.
- */
-final class VirtualSocketImpl extends SocketImpl {
-    private static final int INITIAL_BUFFER_BYTES = 1024;
-    private static final long NANOS_PER_MILLI = 1_000_000;
+/** A blocking socket on a {@link VirtualConnection}. Used only by the thread that has control. */
+public final class VirtualSocketImpl extends SocketImpl {
+    private final VirtualConnection connection;
+    private int readTimeoutMs;
+    private boolean urgentDataInline;
 
-    private final VirtualClient client;
-    private final Signal changed;
-    private final Map<Integer, Object> options = new LinkedHashMap<>();
-    private @Nullable Stream stream;
-    private boolean open;
-    private @Nullable CloseCause closeCause;
-    /** True once the socket error has been reported. Like the kernel, this class reports it only once. */
-    private boolean errorReported;
-
-    private boolean closed;
-    private boolean inputShut;
-    private boolean outputShut;
-    private byte[] buffer = new byte[INITIAL_BUFFER_BYTES];
-    private int from;
-    private int end;
-
-    VirtualSocketImpl(VirtualClient client) {
-        this.client = client;
-        this.changed = client.threads().signal();
-    }
-
-    private final class Handler implements StreamHandler {
-        @Override
-        public void onOpen(Stream opened) {
-            open = true;
-            changed.raise();
-        }
-
-        @Override
-        public void onData(Stream from, byte[] bytes, int offset, int length) {
-            append(bytes, offset, length);
-            changed.raise();
-        }
-
-        @Override
-        public void onClose(Stream closedStream, CloseCause cause) {
-            closeCause = cause;
-            changed.raise();
-        }
-    }
-
-    private void append(byte[] bytes, int offset, int length) {
-        if (from == end) {
-            from = 0;
-            end = 0;
-        }
-        if (buffer.length - end < length) {
-            int unread = end - from;
-            byte[] target = unread + length <= buffer.length
-                    ? buffer
-                    : new byte[Math.max(Math.addExact(unread, length), buffer.length * 2)];
-            System.arraycopy(buffer, from, target, 0, unread);
-            buffer = target;
-            from = 0;
-            end = unread;
-        }
-        System.arraycopy(bytes, offset, buffer, end, length);
-        end += length;
+    public VirtualSocketImpl(VirtualConnection connection) {
+        this.connection = connection;
     }
 
     // ---- lifecycle
@@ -108,221 +44,136 @@ final class VirtualSocketImpl extends SocketImpl {
     @Override
     protected void connect(SocketAddress to, int timeoutMs) throws IOException {
         InetSocketAddress target = (InetSocketAddress) to;
-        if (target.isUnresolved()) {
-            throw new UnknownHostException(target.getHostString());
-        }
+        connection.startConnect(target);
         address = target.getAddress();
         port = target.getPort();
-        Stream current = client.connect(new Address(address.getHostAddress(), port), new Handler());
-        stream = current;
-        localport = current.local().port();
-        keepAlive();
-        long untilNs = untilNs(timeoutMs);
-        while (!open && closeCause == null && !closed) {
-            if (!changed.await(untilNs)) {
-                current.reset();
-                throw new SocketTimeoutException("Connect timed out");
-            }
-        }
-        if (closed) {
-            throw new SocketException("Socket closed");
-        }
-        if (closeCause == CloseCause.TIMED_OUT) {
-            throw new ConnectException("Connection timed out");
-        }
-        if (!open) {
-            throw new ConnectException("Connection refused");
-        }
-    }
-
-    private long untilNs(long timeoutMs) {
-        return timeoutMs == 0 ? SimThread.NEVER : client.nowNs() + timeoutMs * NANOS_PER_MILLI;
+        localport = connection.localPort();
+        connection.awaitConnect(timeoutMs);
     }
 
     @Override
     protected void close() {
-        if (!closed) {
-            closed = true;
-            Stream current = stream;
-            if (current != null && Integer.valueOf(0).equals(options.get(SO_LINGER))) {
-                current.reset(); // Jedis sets this option; unacknowledged data is not retransmitted
-            } else if (current != null) {
-                current.close();
-            }
-            changed.raise();
-        }
+        connection.close();
     }
 
     @Override
     protected void shutdownInput() {
-        inputShut = true;
-        changed.raise();
+        connection.shutdownInput();
     }
 
     @Override
     protected void shutdownOutput() throws IOException {
-        // The virtual network has no half-close, so inbound data in flight is lost.
-        outputShut = true;
-        connected().close();
-        closeCause = closeCause == null ? CloseCause.END_OF_STREAM : closeCause;
-        changed.raise();
-    }
-
-    private Stream connected() throws SocketException {
-        if (closed) {
-            throw new SocketException("Socket closed");
-        }
-        Stream current = stream;
-        if (current == null) {
-            throw new SocketException("Socket is not connected");
-        }
-        return current;
+        connection.shutdownOutput();
     }
 
     // ---- I/O
 
-    private int read(byte[] into, int offset, int length) throws IOException {
-        Objects.checkFromIndexSize(offset, length, into.length);
-        connected();
-        if (length == 0) {
-            return 0;
-        }
-        Object soTimeout = options.get(SO_TIMEOUT);
-        long untilNs = untilNs(soTimeout instanceof Integer ms ? ms : 0);
-        while (from == end) {
-            if (closed) {
-                throw new SocketException("Socket closed");
-            }
-            if (inputShut || closeCause == CloseCause.END_OF_STREAM) {
-                return -1;
-            }
-            if (closeCause != null) {
-                if (closeCause != CloseCause.RESET && errorReported) {
-                    return -1;
-                }
-                errorReported = true;
-                throw new SocketException(text(closeCause));
-            }
-            if (!changed.await(untilNs)) {
-                throw new SocketTimeoutException("Read timed out");
-            }
-        }
-        int count = Math.min(length, end - from);
-        System.arraycopy(buffer, from, into, offset, count);
-        from += count;
-        return count;
-    }
-
-    private void write(byte[] bytes, int offset, int length) throws IOException {
-        Objects.checkFromIndexSize(offset, length, bytes.length);
-        Stream current = connected();
-        if (outputShut) {
-            throw new SocketException("Socket output is shutdown");
-        }
-        if (closeCause != null) {
-            boolean first = !errorReported;
-            errorReported = true;
-            if (first && closeCause == CloseCause.END_OF_STREAM) {
-                return; // the first write after the peer's close succeeds, as in TCP
-            }
-            throw new SocketException(first ? text(closeCause) : "Broken pipe");
-        }
-        current.write(bytes, offset, length);
-    }
-
-    private static String text(CloseCause cause) {
-        return cause == CloseCause.RESET ? "Connection reset" : "Connection timed out";
-    }
-
     @Override
     protected int available() throws IOException {
-        connected();
-        return end - from;
+        return connection.available();
     }
 
     @Override
-    protected InputStream getInputStream() {
+    public InputStream getInputStream() {
         return new InputStream() {
             private final byte[] one = new byte[1];
 
             @Override
             public int read() throws IOException {
-                return VirtualSocketImpl.this.read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
             }
 
             @Override
             public int read(byte[] into, int offset, int length) throws IOException {
-                return VirtualSocketImpl.this.read(into, offset, length);
+                Objects.checkFromIndexSize(offset, length, into.length);
+                if (length == 0) {
+                    return 0;
+                }
+                connection.awaitReadable(readTimeoutMs);
+                return connection.read(ByteBuffer.wrap(into, offset, length));
             }
 
             @Override
             public int available() throws IOException {
-                return VirtualSocketImpl.this.available();
+                return connection.available();
             }
 
             @Override
             public void close() {
-                VirtualSocketImpl.this.close();
+                connection.close();
             }
         };
     }
 
     @Override
-    protected OutputStream getOutputStream() {
+    public OutputStream getOutputStream() {
         return new OutputStream() {
             @Override
             public void write(int b) throws IOException {
-                VirtualSocketImpl.this.write(new byte[] {(byte) b}, 0, 1);
+                connection.write(new byte[] {(byte) b}, 0, 1);
             }
 
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                VirtualSocketImpl.this.write(bytes, offset, length);
+                Objects.checkFromIndexSize(offset, length, bytes.length);
+                connection.write(bytes, offset, length);
             }
 
             @Override
             public void close() {
-                VirtualSocketImpl.this.close();
+                connection.close();
             }
         };
     }
 
-    // ---- options: only SO_TIMEOUT, SO_KEEPALIVE and SO_LINGER have an effect
+    // ---- options
 
     @Override
-    public void setOption(int option, Object value) {
-        options.put(option, value);
-        if (option == SO_KEEPALIVE) {
-            keepAlive();
-        }
-    }
-
-    private void keepAlive() {
-        Stream current = stream;
-        if (current == null) {
-            return;
-        }
-        if (Boolean.TRUE.equals(options.get(SO_KEEPALIVE))) {
-            current.keepAlive(0);
-        } else {
-            current.keepAlive(0, 0, 0);
+    public void setOption(int option, Object value) throws SocketException {
+        switch (option) {
+            case SO_TIMEOUT -> readTimeoutMs = (Integer) value;
+            case SO_OOBINLINE -> urgentDataInline = (Boolean) value;
+            case SO_LINGER -> connection.options().set(standard(option), value instanceof Integer ? value : -1);
+            default -> connection.options().set(standard(option), value);
         }
     }
 
     @Override
-    public Object getOption(int option) {
-        Object value = options.get(option);
-        if (value != null) {
-            return value;
-        }
+    public Object getOption(int option) throws SocketException {
         return switch (option) {
-            case SO_TIMEOUT -> 0;
-            case SO_SNDBUF, SO_RCVBUF -> 64 * 1024;
-            case SO_LINGER -> -1;
-            case IP_TOS -> 0;
+            case SO_TIMEOUT -> readTimeoutMs;
+            case SO_OOBINLINE -> urgentDataInline;
             case SO_BINDADDR -> InetAddress.getLoopbackAddress();
-            default -> false;
+            default -> connection.options().get(standard(option));
         };
+    }
+
+    private static SocketOption<?> standard(int option) throws SocketException {
+        return switch (option) {
+            case SO_SNDBUF -> StandardSocketOptions.SO_SNDBUF;
+            case SO_RCVBUF -> StandardSocketOptions.SO_RCVBUF;
+            case SO_REUSEADDR -> StandardSocketOptions.SO_REUSEADDR;
+            case SO_LINGER -> StandardSocketOptions.SO_LINGER;
+            case SO_KEEPALIVE -> StandardSocketOptions.SO_KEEPALIVE;
+            case IP_TOS -> StandardSocketOptions.IP_TOS;
+            case TCP_NODELAY -> StandardSocketOptions.TCP_NODELAY;
+            default -> throw new SocketException("Unknown option " + option);
+        };
+    }
+
+    @Override
+    protected <T> void setOption(SocketOption<T> option, T value) {
+        connection.options().set(option, value);
+    }
+
+    @Override
+    protected <T> T getOption(SocketOption<T> option) {
+        return connection.options().get(option);
+    }
+
+    @Override
+    protected Set<SocketOption<?>> supportedOptions() {
+        return ConnectionOptions.standard();
     }
 
     // ---- unsupported operations

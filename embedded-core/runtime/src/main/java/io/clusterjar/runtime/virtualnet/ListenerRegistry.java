@@ -88,6 +88,14 @@ public final class ListenerRegistry {
         return entry != null && entry.isOpen();
     }
 
+    /** Returns true if the address has a route or a listener, which may be closed. */
+    public boolean isKnown(Address at) {
+        return routes.containsKey(canonical(at))
+                || entries.containsKey(canonical(at))
+                || (at.isLoopback()
+                        && WILDCARD_HOSTS.stream().anyMatch(host -> entries.containsKey(new Address(host, at.port()))));
+    }
+
     private static Address canonical(Address at) {
         return at.isWildcard() ? at : at.connectable();
     }
