@@ -19,12 +19,17 @@
     <module.name>io.clusterjar.agent</module.name>
     <!-- Spring Boot 4 tests run on JUnit 6. -->
     <junit.version>6.0.3</junit.version>
+    <awaitility.version>4.3.0</awaitility.version>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-junit5</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-spring</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>
@@ -56,6 +61,12 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>${awaitility.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

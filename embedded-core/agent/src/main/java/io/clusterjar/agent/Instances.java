@@ -1,0 +1,35 @@
+package io.clusterjar.agent;
+
+import io.clusterjar.simulation.Run;
+import java.util.List;
+
+/**
+ * The instances of a simulated application, as a test sees them. Use this object only on the threads of its run.
+ *
+ * @since 0.2.0
+ */
+public interface Instances {
+    /** Returns all instances in order, including those that are down. */
+    List<Instance> all();
+
+    /**
+     * Returns the instance with this name, such as {@code app-1}.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    Instance get(String name);
+
+    /** Returns a running instance chosen by the seed, as a load balancer would, or any instance if none is running. */
+    Instance any();
+
+    /** Returns the run. */
+    Run run();
+
+    /**
+     * Waits until the run's faults have ended, the deployment has converged, and every instance is running, except
+     * those that the test has killed. Clients may need more time to reconnect or to refresh their topology.
+     *
+     * @throws AssertionError if that takes more than two minutes after the faults have ended
+     */
+    void awaitRecovery();
+}
