@@ -604,7 +604,7 @@
               <failOnWarnings>true</failOnWarnings>
               <show>protected</show>
               <!-- Exported only to other clusterjar modules. -->
-              <excludePackageNames>io.clusterjar.internal,io.clusterjar.internal.*</excludePackageNames>
+              <excludePackageNames>io.clusterjar.internal,io.clusterjar.internal.*,io.clusterjar.junit5.internal</excludePackageNames>
               <quiet>true</quiet>
               <additionalOptions>-Xmaxwarns 1000</additionalOptions>
               <notimestamp>true</notimestamp>

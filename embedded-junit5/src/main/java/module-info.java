@@ -22,6 +22,8 @@ module io.clusterjar.junit5 {
 
     exports io.clusterjar.assertj;
     exports io.clusterjar.junit5;
+    exports io.clusterjar.junit5.internal to
+            io.clusterjar.agent;
 
     opens io.clusterjar.junit5 to
             org.junit.platform.commons; // JUnit instantiates the classes named in annotations.

@@ -7,6 +7,7 @@ import io.clusterjar.frameworks.AnnotationBinder;
 import io.clusterjar.frameworks.DeploymentDescription;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.junit5.internal.ReflectiveFactory;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Objects;

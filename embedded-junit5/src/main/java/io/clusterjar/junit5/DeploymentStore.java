@@ -1,6 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
+import io.clusterjar.junit5.internal.FailedTests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,15 +58,9 @@ final class DeploymentStore {
             return Optional.ofNullable(
                     sessionStore(context).get(declared.request().declared(), DeploymentHolder.class));
         }
-        Optional<ExtensionContext> owner = declared.isShared() ? Optional.of(declared.context()) : testContext(context);
+        Optional<ExtensionContext> owner =
+                declared.isShared() ? Optional.of(declared.context()) : FailedTests.testContext(context);
         return owner.flatMap(current -> find(current, key(declared, current), DeploymentHolder.class));
-    }
-
-    /** Returns the enclosing test context; for a dynamic test, that of its factory. */
-    static Optional<ExtensionContext> testContext(ExtensionContext context) {
-        return context.getTestMethod().isPresent()
-                ? Optional.of(context)
-                : context.getParent().flatMap(DeploymentStore::testContext);
     }
 
     /** Returns a deployment that the tests of a class share, and starts it if necessary. */

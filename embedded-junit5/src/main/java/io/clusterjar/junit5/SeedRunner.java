@@ -1,19 +1,16 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.check.InvariantViolation;
-import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.frameworks.DefaultRecording;
-import io.clusterjar.frameworks.FailedTest.Subject;
+import io.clusterjar.junit5.internal.SeedInvocation;
+import io.clusterjar.junit5.internal.SeedReport;
+import io.clusterjar.junit5.internal.SeedShrinker;
+import io.clusterjar.junit5.internal.SimulationRequest;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
-import io.clusterjar.simulation.Simulation;
-import io.clusterjar.simulation.plan.FaultStep;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -24,21 +21,20 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.ReflectionSupport;
-import org.opentest4j.TestAbortedException;
 
 /** Runs one seed: starts the cluster, resolves parameters, runs the method in the simulation and reports a failure. */
 final class SeedRunner implements ParameterResolver, BeforeEachCallback, InvocationInterceptor, TestWatcher {
-    private static final String WORKLOAD = "workload";
-
+    private final SeedInvocation seed;
     private final SimulationRequest request;
-    private final Function<Simulation, PreparedRun> preparer;
     private final List<ParameterContext> resolved = new ArrayList<>();
-    private @Nullable SeedShrinker shrinker;
+    /** The resources of the current shrinking run. */
+    private final List<AutoCloseable> shrinkingResources = new ArrayList<>();
+    /** The current shrinking run, or null during the original run. */
+    private @Nullable Run shrinking;
 
-    /** @param preparer prepares the run */
-    SeedRunner(SimulationRequest request, Function<Simulation, PreparedRun> preparer) {
-        this.request = request;
-        this.preparer = preparer;
+    SeedRunner(SeedInvocation seed) {
+        this.seed = seed;
+        this.request = seed.request();
     }
 
     /** Creates an instance per seed, so that its constructor can receive that seed's cluster. */
@@ -81,15 +77,13 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         RunResource resource = runResource(ResourceScope.of(parameter, context), context);
-        SeedShrinker shrinking = shrinker;
-        if (shrinking == null) {
-            resolved.add(parameter);
+        Run current = shrinking;
+        if (current != null) {
+            return SimulatedParameters.resolve(parameter, context, current, request.toString(), shrinkingResources);
         }
-        Run current = shrinking == null ? null : shrinking.current();
-        return shrinking == null || current == null
-                ? SimulatedParameters.resolve(
-                        parameter, context, resource.prepared.run(), request.toString(), resource.closeables)
-                : SimulatedParameters.resolve(parameter, context, current, request.toString(), shrinking.closeables());
+        resolved.add(parameter);
+        return SimulatedParameters.resolve(
+                parameter, context, resource.prepared.run(), request.toString(), resource.closeables);
     }
 
     @Override
@@ -107,35 +101,28 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
                         throw new IllegalStateException(e);
                     }
                 }));
-        if (result.passed()) {
-            result.remark().ifPresent(remark -> context.publishReportEntry(SimulatedSeeds.REPLAY_PARAMETER, remark));
-        } else {
-            Throwable failure = cause(result.violation().orElseThrow());
-            throw failure instanceof TestAbortedException
-                    ? failure
-                    : FailureHandler.withReport(
-                            failure,
-                            FailedTests.ofSeed(result.seed(), context),
-                            List.of(subject(
-                                    result,
-                                    prepared,
-                                    shrink(result, failure, method, context) + describe(result, context))),
-                            context);
+        try {
+            SeedReport.check(result, prepared.run(), context, failure -> request.simulation()
+                    .workload(run -> {
+                        SimulatedParameters.close(shrinkingResources); // Resources of the previous run.
+                        run.thread(method.getExecutable().getName(), () -> rerun(run, failure, method, context));
+                    }));
+        } finally {
+            shrinking = null;
+            SimulatedParameters.close(shrinkingResources);
         }
     }
 
-    /** Returns the shrunk failure, if shrinking is enabled and there are at least two faults. */
-    private String shrink(
-            SeedResult result,
-            Throwable failure,
-            ReflectiveInvocationContext<Method> method,
-            ExtensionContext context) {
-        int faults = result.plan().steps().size();
-        if (faults < 2 || !SeedShrinker.isEnabled(context)) {
-            return "";
+    private void rerun(
+            Run run, Throwable original, ReflectiveInvocationContext<Method> method, ExtensionContext context) {
+        shrinking = run;
+        try {
+            invokeAgain(method, context);
+        } catch (Exception | AssertionError e) {
+            if (SeedShrinker.isSameFailure(original, e, method.getExecutable())) {
+                throw e;
+            } // A different failure does not count.
         }
-        shrinker = new SeedShrinker(context, method.getExecutable(), () -> invokeAgain(method, context));
-        return shrinker.shrink(request.simulation(), result, failure) + "before shrinking:\n";
     }
 
     /** Calls the test method with parameters of the current shrinking run. */
@@ -154,64 +141,11 @@ final class SeedRunner implements ParameterResolver, BeforeEachCallback, Invocat
         ReflectionSupport.invokeMethod(method.getExecutable(), context.getRequiredTestInstance(), arguments);
     }
 
-    /** Unwraps exceptions thrown by the test's own code. */
-    static Throwable cause(InvariantViolation violation) {
-        Throwable cause = violation.getCause();
-        return cause != null && violation.invariant().equals(WORKLOAD)
-                ? cause
-                : new AssertionError(violation.toString(), violation);
-    }
-
-    private static Subject subject(SeedResult result, PreparedRun prepared, String notes) {
-        List<FaultStep> steps = result.plan().steps();
-        long begun = steps.stream()
-                .filter(step -> step.at().compareTo(result.violatedAt()) <= 0)
-                .count();
-        return new Subject(
-                "seed " + result.seed(),
-                prepared.run().cluster(),
-                notes.lines().toList(),
-                steps.stream().map(FaultStep::toString).toList(),
-                (int) begun);
-    }
-
-    private static String describe(SeedResult result, ExtensionContext context) {
-        StringBuilder out = new StringBuilder();
-        out.append("seed ").append(result.seed());
-        out.append(" failed after ")
-                .append(Durations.format(result.violatedAt()))
-                .append("; reproduce with -D");
-        out.append(
-                        result.hasFaultsOfItsSeed()
-                                ? SimulatedSeeds.SEED_PARAMETER + "=" + result.seed() + " or CLUSTERJAR_SEED="
-                                        + result.seed()
-                                : SimulatedSeeds.REPLAY_PARAMETER + " set to")
-                .append('\n');
-        result.remark().ifPresent(remark -> out.append(remark).append('\n'));
-        out.append(result.replayLine()).append('\n');
-        int faults = result.plan().steps().size();
-        if (faults >= 2 && !SeedShrinker.isEnabled(context)) {
-            out.append("to shrink the " + faults + " faults, run with -D" + SeedShrinker.PARAMETER + "=true\n");
-        }
-        return out.toString();
-    }
-
-    private PreparedRun start(ExtensionContext context) {
-        try {
-            boolean records = DefaultRecording.isEnabled(
-                    context.getConfigurationParameter(DefaultRecording.PROPERTY).orElse(null));
-            PreparedRun prepared = preparer.apply(request.simulation());
-            if (records) {
-                DefaultRecording.enable(prepared.run().cluster());
-            }
-            return prepared;
-        } catch (IllegalArgumentException e) {
-            throw new ExtensionConfigurationException(request + ": " + e.getMessage(), e);
-        }
-    }
-
     private RunResource runResource(ResourceScope scope, ExtensionContext context) {
-        return scope.getOrCompute("simulation run", RunResource.class, () -> new RunResource(start(context)));
+        return scope.getOrCompute(
+                "simulation run",
+                RunResource.class,
+                () -> new RunResource(seed.prepare(request.simulation(), context)));
     }
 
     @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.

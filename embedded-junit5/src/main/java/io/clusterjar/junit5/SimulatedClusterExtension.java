@@ -1,11 +1,14 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.frameworks.AnnotationBinder;
+import io.clusterjar.frameworks.DeploymentDescription;
+import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.junit5.internal.SeedInvocation;
+import io.clusterjar.junit5.internal.SimulationRequest;
+import io.clusterjar.junit5.internal.SimulationTemplate;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.Extension;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
@@ -22,53 +25,33 @@ public final class SimulatedClusterExtension implements TestTemplateInvocationCo
 
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
-        return isSimulated(context);
+        return AnnotationSupport.isAnnotated(context.getTestMethod(), SimulatedCluster.class);
     }
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         Method method = context.getRequiredTestMethod();
-        SimulatedCluster annotation = findAnnotation(method).orElseThrow();
+        SimulatedCluster annotation =
+                AnnotationSupport.findAnnotation(method, SimulatedCluster.class).orElseThrow();
         SimulationRequest request = new SimulationRequest(
-                annotation, method.getDeclaringClass().getSimpleName() + "." + method.getName() + "()");
-        Optional<String> line = SimulatedSeeds.setting(context, SimulatedSeeds.REPLAY_PARAMETER);
-        if (line.isPresent()) {
-            String replayLine = line.get();
-            return Stream.of(new SeedInvocation(
-                    "replay", new SeedRunner(request, simulation -> simulation.prepare(replayLine))));
-        }
-        return seeds(annotation, request, context).stream()
-                .map(seed -> new SeedInvocation(
-                        "seed " + seed, new SeedRunner(request, simulation -> simulation.prepare(seed))));
+                SimulationRequest.source(annotation, method),
+                () -> description(annotation),
+                annotation.seeds(),
+                annotation.faults(),
+                annotation.duration(),
+                List.of(annotation.invariants()),
+                List.of(annotation.setup()));
+        return SeedInvocation.all(request, context, SeedRunner::new);
     }
 
-    private static List<Long> seeds(SimulatedCluster annotation, SimulationRequest request, ExtensionContext context) {
-        try {
-            return SimulatedSeeds.setting(context, SimulatedSeeds.SEED_PARAMETER)
-                    .map(text -> SimulatedSeeds.parse(SimulatedSeeds.SEED_PARAMETER, text))
-                    .orElseGet(() -> SimulatedSeeds.parse("seeds", annotation.seeds()));
-        } catch (IllegalArgumentException e) {
-            throw new ExtensionConfigurationException(request + ": " + e.getMessage(), e);
-        }
+    static DeploymentDescription description(SimulatedCluster annotation) {
+        return AnnotationBinder.bind(
+                DeploymentMode.CLUSTER, annotation, "seeds", "faults", "duration", "invariants", "setup");
     }
 
+    /** Returns true if the test runs in a simulation of any kind. */
     static boolean isSimulated(ExtensionContext context) {
-        return AnnotationSupport.isAnnotated(context.getTestMethod(), SimulatedCluster.class);
-    }
-
-    private static Optional<SimulatedCluster> findAnnotation(Method method) {
-        return AnnotationSupport.findAnnotation(method, SimulatedCluster.class);
-    }
-
-    private record SeedInvocation(String name, SeedRunner runner) implements TestTemplateInvocationContext {
-        @Override
-        public String getDisplayName(int invocationIndex) {
-            return name;
-        }
-
-        @Override
-        public List<Extension> getAdditionalExtensions() {
-            return List.of(runner);
-        }
+        return AnnotationSupport.isAnnotated(context.getTestMethod(), SimulatedCluster.class)
+                || AnnotationSupport.isAnnotated(context.getTestMethod(), SimulationTemplate.class);
     }
 }

@@ -34,7 +34,7 @@ class EveryAttributeTest {
     void shouldBindEveryAttributeOfASimulation() {
         assertBound(
                 SimulatedCluster.class,
-                annotation -> new SimulationRequest(annotation, "").description(),
+                SimulatedClusterExtension::description,
                 "seeds",
                 "faults",
                 "duration",

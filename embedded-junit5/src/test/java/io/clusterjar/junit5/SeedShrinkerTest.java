@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Journal;
 import io.clusterjar.Timeline;
+import io.clusterjar.junit5.internal.SeedShrinker;
 import io.clusterjar.simulation.Run;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

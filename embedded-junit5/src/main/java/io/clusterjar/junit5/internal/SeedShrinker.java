@@ -1,40 +1,24 @@
-package io.clusterjar.junit5;
+package io.clusterjar.junit5.internal;
 
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
 import io.clusterjar.simulation.Simulation;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Shrinks a failure: reruns the method with fewer faults, and keeps plans that fail with the same exception type at the
  * same line.
  */
-final class SeedShrinker {
+public final class SeedShrinker {
     /** The setting that enables shrinking. It is opt-in because it can take hundreds of runs per failure. */
-    static final String PARAMETER = "clusterjar.shrink";
+    public static final String PARAMETER = "clusterjar.shrink";
 
-    private final ExtensionContext context;
-    private final Method method;
-    private final Runnable invocation;
-    /** The resources of the current run only. */
-    private final List<AutoCloseable> closeables = new ArrayList<>();
-
-    private @Nullable Run current;
-
-    /** @param invocation calls the method with parameters of the {@linkplain #current() current run} */
-    SeedShrinker(ExtensionContext context, Method method, Runnable invocation) {
-        this.context = context;
-        this.method = method;
-        this.invocation = invocation;
-    }
+    private SeedShrinker() {}
 
     static boolean isEnabled(ExtensionContext context) {
         return SimulatedSeeds.setting(context, PARAMETER)
@@ -42,38 +26,20 @@ final class SeedShrinker {
                 .orElse(false);
     }
 
-    /** Returns the current shrinking run, or null during the original run. */
-    @Nullable
-    Run current() {
-        return current;
-    }
-
-    List<AutoCloseable> closeables() {
-        return closeables;
-    }
-
     /** Shrinks the failure, writes its timeline and returns the report. */
-    String shrink(Simulation simulation, SeedResult result, Throwable failure) {
+    static String shrink(Simulation simulation, SeedResult result, ExtensionContext context) {
         try {
-            Shrunk shrunk = simulation
-                    .workload(run -> {
-                        SimulatedParameters.close(closeables); // Resources of the previous run.
-                        run.thread(method.getName(), () -> rerun(run, failure));
-                    })
-                    .shrink(result);
+            Shrunk shrunk = simulation.shrink(result);
             String description = describe(shrunk);
             List<String> page = FailedTests.ofShrunk(result.seed(), context)
                     .writePage(
                             shrunk.simulation().timelineOf(shrunk.after()),
-                            SeedRunner.cause(shrunk.after().violation().orElseThrow()),
+                            SeedReport.cause(shrunk.after().violation().orElseThrow()),
                             description);
             return page.isEmpty() ? description : description + page.get(0) + "\n";
         } catch (IllegalArgumentException e) {
             return "cannot shrink, because the failure does not recur when only the test method is rerun: "
                     + e.getMessage() + "\n";
-        } finally {
-            SimulatedParameters.close(closeables);
-            current = null;
         }
     }
 
@@ -94,19 +60,14 @@ final class SeedShrinker {
         return out.toString();
     }
 
-    private void rerun(Run run, Throwable original) {
-        current = run;
-        try {
-            invocation.run();
-        } catch (Exception | AssertionError e) {
-            if (e.getClass() == original.getClass() && location(e).equals(location(original))) {
-                throw e;
-            } // A different failure does not count.
-        }
+    /** Returns true if both failures have the same type and come from the same line of the test method's class. */
+    public static boolean isSameFailure(Throwable original, Throwable other, Method method) {
+        return other.getClass().getName().equals(original.getClass().getName())
+                && location(other, method).equals(location(original, method));
     }
 
     /** Returns the topmost stack frame in the test class. */
-    private Optional<StackTraceElement> location(Throwable failure) {
+    private static Optional<StackTraceElement> location(Throwable failure, Method method) {
         String test = method.getDeclaringClass().getName();
         return Arrays.stream(failure.getStackTrace())
                 .filter(frame -> frame.getClassName().equals(test))

@@ -1,26 +1,27 @@
-package io.clusterjar.junit5;
+package io.clusterjar.junit5.internal;
 
 import io.clusterjar.Timeline;
 import io.clusterjar.frameworks.FailedTest;
+import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Derives the title and file name of a failed test's page from its context. */
-final class FailedTests {
+public final class FailedTests {
     private FailedTests() {}
 
-    static FailedTest of(ExtensionContext context) {
+    public static FailedTest of(ExtensionContext context) {
         return of(context, methodName(context) + invocation(context));
     }
 
     /** Names a simulation run. The file name depends on the seed, not on the invocation number. */
-    static FailedTest ofSeed(long seed, ExtensionContext context) {
+    public static FailedTest ofSeed(long seed, ExtensionContext context) {
         boolean isReplay =
                 SimulatedSeeds.setting(context, SimulatedSeeds.REPLAY_PARAMETER).isPresent();
         return of(context, methodName(context) + "-seed-" + seed + (isReplay ? "-replay" : ""));
     }
 
     /** Names a shrunk run. */
-    static FailedTest ofShrunk(long seed, ExtensionContext context) {
+    public static FailedTest ofShrunk(long seed, ExtensionContext context) {
         return of(context, methodName(context) + "-seed-" + seed + "-shrunk");
     }
 
@@ -50,9 +51,16 @@ final class FailedTests {
         return numbers.toString();
     }
 
+    /** Returns the enclosing test context; for a dynamic test, that of its factory. */
+    public static Optional<ExtensionContext> testContext(ExtensionContext context) {
+        return context.getTestMethod().isPresent()
+                ? Optional.of(context)
+                : context.getParent().flatMap(FailedTests::testContext);
+    }
+
     /** A dynamic test's context has no method or class, so this returns the context of its factory. */
     private static ExtensionContext method(ExtensionContext context) {
-        return DeploymentStore.testContext(context).orElse(context);
+        return testContext(context).orElse(context);
     }
 
     private static String methodName(ExtensionContext context) {

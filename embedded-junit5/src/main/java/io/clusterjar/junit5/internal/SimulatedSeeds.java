@@ -1,4 +1,4 @@
-package io.clusterjar.junit5;
+package io.clusterjar.junit5.internal;
 
 import io.clusterjar.frameworks.FrameworkDefaults;
 import io.clusterjar.simulation.Seeds;
@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Reads the seed and replay settings of simulated tests. */
-final class SimulatedSeeds {
+public final class SimulatedSeeds {
     /** The setting that overrides the seeds of all annotations. */
-    static final String SEED_PARAMETER = Seeds.PROPERTY;
+    public static final String SEED_PARAMETER = Seeds.PROPERTY;
 
     /** The setting that holds a complete replay line, {@code clusterjar-replay: v=...}. */
-    static final String REPLAY_PARAMETER = "clusterjar.replay";
+    public static final String REPLAY_PARAMETER = "clusterjar.replay";
 
     private SimulatedSeeds() {}
 
@@ -20,14 +20,14 @@ final class SimulatedSeeds {
      * Returns a non-blank configuration parameter, system property or environment variable. Gradle forwards only the
      * environment to tests by default.
      */
-    static Optional<String> setting(ExtensionContext context, String parameter) {
+    public static Optional<String> setting(ExtensionContext context, String parameter) {
         return context.getConfigurationParameter(parameter)
                 .or(() -> FrameworkDefaults.setting(parameter, null))
                 .filter(text -> !text.isBlank());
     }
 
     /** Returns the distinct seeds in {@code text}, in order. */
-    static List<Long> parse(String name, String text) {
+    public static List<Long> parse(String name, String text) {
         return Seeds.parse(name, text).all();
     }
 }
