@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.frameworks.SimulatedDeployment;
 import io.clusterjar.spring.ConfiguredDeployments.Mode;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.BindResult;
@@ -13,7 +14,7 @@ import org.springframework.core.Ordered;
 
 /**
  * Starts an embedded Redis before the context is refreshed if {@code clusterjar.enabled=true}, and shuts it down
- * cleanly after all other beans. A test annotation takes precedence. Also adds {@link ConfiguredDeployments}.
+ * cleanly after all other beans. A test annotation or a simulation takes precedence. Also adds {@link ConfiguredDeployments}.
  * Registered in {@code META-INF/spring.factories}.
  */
 final class EmbeddedRedisInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
@@ -27,6 +28,11 @@ final class EmbeddedRedisInitializer implements ApplicationContextInitializer<Co
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         if (context.getBeanFactory().containsSingleton(DeploymentBeans.NAME)) {
+            return;
+        }
+        if (context.getBeanFactory().getSingleton(SimulatedDeployment.BEAN) instanceof SimulatedDeployment simulated) {
+            ApplicationConnector.connect(context, simulated.deployment());
+            context.addBeanFactoryPostProcessor(beans -> ApplicationConnector.complete(context));
             return;
         }
         Binder properties = Binder.get(context.getEnvironment());
