@@ -26,7 +26,7 @@ public interface Application {
      *
      * @param instance the instance that runs this object
      * @throws Exception if start-up fails. Before the first fault of the run, this fails the run. Later, the instance
-     *     is killed and started again after one second, as a supervisor would do, and the run fails only if start-up
+     *     is killed and started again after five seconds, as a supervisor would do, and the run fails only if start-up
      *     still fails a minute after the faults have ended. An {@link Error}, such as a failed assertion, always fails
      *     the run.
      */
