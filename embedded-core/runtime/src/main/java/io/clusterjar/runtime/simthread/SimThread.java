@@ -1,42 +1,28 @@
 package io.clusterjar.runtime.simthread;
 
-import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.engine.port.time.Timers;
-import io.clusterjar.runtime.virtualnet.NetworkLoop;
-import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated thread: a real thread that runs only while it has control, and returns control whenever it waits. Either
- * the runtime's thread or one simulated thread runs at any time, and the loop's event order decides which is next.
- *
- * <pre>
- *   runtime ── iteration ──┐ blocked           ┌── iteration ── …
- *                          │ resumed.release   │ yielded.release
- *   thread     (parked)    └── runs ── waits ──┘ (parked)
- * </pre>
- *
- * <p>{@link #park} is called on this thread, and {@link #wake} by the thread that has control.
+ * A simulated thread: a real thread that runs only while it has control, and gives up control whenever it waits. Either
+ * the runtime's thread or one simulated thread runs at any time. The agent extends this class for the threads of an
+ * application.
  */
-public final class SimThread {
-    static final long NEVER = Long.MAX_VALUE;
+public abstract class SimThread {
+    /** The deadline of a wait without a timeout. */
+    public static final long NEVER = Long.MAX_VALUE;
 
-    private static final long POLL_MS = 200;
-    private static final int MAX_STOP_REQUESTS = 1_000;
-    private static final List<String> INTERNAL_CLASSES =
-            List.of(SimThread.class.getName(), SimThreads.class.getName(), Signal.class.getName());
     private static final List<String> LIBRARY_PREFIXES = List.of(
             "java.",
             "jdk.",
+            "io.clusterjar.agent.internal.",
             "io.clusterjar.internal.",
             "io.clusterjar.simulation.SeedRun",
             "io.clusterjar.simulation.client.");
+    private static final List<String> INTERNAL_CLASSES = List.of(
+            SimThread.class.getName(), PlainThread.class.getName(), SimThreads.class.getName(), Signal.class.getName());
 
     /** The code of a simulated thread. An exception becomes the thread's failure. */
     @FunctionalInterface
@@ -44,217 +30,41 @@ public final class SimThread {
         void run() throws Exception;
     }
 
-    private enum State {
-        NEW,
-        RUNNING,
-        PARKED,
-        ENDED,
-        /** Abandoned, because it did not return control or refused to stop. */
-        ABANDONED
+    private final SimThreads threads;
+
+    protected SimThread(SimThreads threads) {
+        this.threads = threads;
     }
 
-    private final SimThreads owner;
-    private final String name;
-    private final Thread thread;
-    private final Semaphore resumed = new Semaphore(0);
-    private final Semaphore yielded = new Semaphore(0);
-    private volatile State state = State.NEW;
-    private volatile boolean stopping;
-    /** True once the thread has woken. Scheduling delays before that do not count as being stuck. */
-    private volatile boolean acquired;
+    public abstract String name();
 
-    private boolean woken;
-    private int stopRequests;
-    private @Nullable Throwable failure;
-
-    SimThread(SimThreads owner, String name, Body body) {
-        this.owner = owner;
-        this.name = name;
-        this.thread = new Thread(() -> runBody(body), name);
-        thread.setDaemon(true);
-    }
-
-    public String name() {
-        return name;
-    }
-
-    public boolean isDone() {
-        return state == State.ENDED || state == State.ABANDONED;
-    }
+    public abstract boolean isDone();
 
     /** Returns the exception that ended the body, if any. */
-    public Optional<Throwable> failure() {
-        return Optional.ofNullable(failure);
+    public abstract Optional<Throwable> failure();
+
+    /** Returns the real thread. */
+    public abstract Thread thread();
+
+    /** Gives up control until {@link #wake} is called or base time reaches {@code untilNs}. Called on this thread. */
+    protected abstract void park(long untilNs);
+
+    /** Ends the current wait, if any. Called by the thread that has control. */
+    public abstract void wake();
+
+    /** Starts a thread of the same kind on behalf of this one. Returns null if an ordinary simulated thread will do. */
+    protected @Nullable SimThread startSibling(String name, Body body) {
+        return null;
     }
 
     /** Waits in virtual time for the thread to finish. Returns false on timeout. */
-    public boolean join(Duration max) {
-        return owner.await(this::isDone, max);
-    }
-
-    Thread thread() {
-        return thread;
-    }
-
-    // ---- called on this thread
-
-    private void runBody(Body body) {
-        awaitControl();
-        try {
-            if (!stopping) {
-                body.run();
-            }
-        } catch (SimThreadStopError e) {
-            state = State.ENDED; // stopped on request
-        } catch (Throwable e) {
-            failure = e;
-        } finally {
-            if (state != State.ABANDONED) {
-                state = State.ENDED;
-            }
-            yielded.release();
-        }
-    }
-
-    private void awaitControl() {
-        resumed.acquireUninterruptibly();
-        acquired = true;
-    }
-
-    /** Returns control until {@link #wake} is called or base time reaches {@code untilNs}. */
-    void park(long untilNs) {
-        throwIfStopping();
-        woken = false;
-        NetworkLoop loop = owner.loop();
-        Timers.Timer timer =
-                untilNs == NEVER ? null : loop.schedule(untilNs - loop.skippedNs(), SkipPolicy.PREVENT, this::wakeNow);
-        state = State.PARKED;
-        yielded.release();
-        awaitControl();
-        Timers.cancel(timer);
-        throwIfStopping();
-    }
-
-    /**
-     * Throws if the thread must stop. Escalates to an exception if the body keeps catching the error, and finally parks
-     * the thread for ever.
-     */
-    private void throwIfStopping() {
-        if (stopping) {
-            if (++stopRequests > 2 * MAX_STOP_REQUESTS) {
-                parkForever();
-            }
-            if (stopRequests > MAX_STOP_REQUESTS) {
-                throw new IllegalStateException("Simulated thread " + name + " ignored " + MAX_STOP_REQUESTS
-                        + " requests to stop. Do not catch Error or Throwable in a loop");
-            }
-            throw new SimThreadStopError();
-        }
-    }
-
-    /** Returns control permanently. The thread stays blocked until the JVM exits. */
-    private void parkForever() {
-        state = State.ABANDONED;
-        yielded.release();
-        while (true) {
-            resumed.acquireUninterruptibly();
-        }
-    }
-
-    // ---- called by the thread that has control
-
-    /** Schedules the thread for the loop's next iteration. */
-    void wake() {
-        if (state == State.PARKED && !woken) {
-            woken = true;
-            owner.loop().submit(owner.loop(), this::run);
-        }
-    }
-
-    private void wakeNow() {
-        if (state == State.PARKED && !woken) {
-            woken = true;
-            run();
-        }
-    }
-
-    /** Passes control to this thread and waits for its return. Called on the runtime's thread. */
-    void run() {
-        if (state == State.NEW) {
-            thread.start();
-        } else if (state != State.PARKED) {
-            return;
-        }
-        state = State.RUNNING;
-        owner.setRunning(this);
-        acquired = false;
-        resumed.release();
-        try {
-            awaitYield();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            abandon("The simulation was interrupted while simulated thread " + name + " was running");
-        } finally {
-            owner.setRunning(null);
-        }
-        if (state == State.ENDED) {
-            owner.onEnded(this, failure);
-        }
-    }
-
-    /** Counts poll intervals instead of elapsed time, so that a debugger pause does not trigger the timeout. */
-    private void awaitYield() throws InterruptedException {
-        long waitedMs = 0;
-        long busyMs = 0;
-        while (!yielded.tryAcquire(POLL_MS, TimeUnit.MILLISECONDS)) {
-            if (!acquired) {
-                continue;
-            }
-            if (thread.getState() == Thread.State.RUNNABLE) {
-                busyMs += POLL_MS;
-            } else {
-                waitedMs += POLL_MS;
-            }
-            if (waitedMs >= owner.stuckLimits().waitingMs()) {
-                abandon("Simulated thread " + name + " blocked for " + Durations.formatMs(waitedMs)
-                        + " of real time, which stops virtual time. Wait only for replies or on the run's clock,"
-                        + " not for Thread.sleep, a future, a queue or a lock that another simulated thread holds");
-                return;
-            }
-            if (busyMs >= owner.stuckLimits().busyMs()) {
-                abandon("Simulated thread " + name + " ran for " + Durations.formatMs(busyMs)
-                        + " of real time without waiting in virtual time");
-                return;
-            }
-        }
-    }
-
-    private void abandon(String reason) {
-        SimThreadStuckException stuck = new SimThreadStuckException(reason + ". Stack trace:" + stack());
-        state = State.ABANDONED;
-        stopping = true;
-        owner.setRunning(null); // before the interrupt, so that the thread can no longer use the runtime
-        thread.interrupt();
-        owner.onEnded(this, stuck);
-    }
-
-    private String stack() {
-        StringBuilder out = new StringBuilder();
-        for (StackTraceElement frame : thread.getStackTrace()) {
-            out.append("\n    at ").append(text(frame));
-        }
-        for (Map.Entry<String, String> other : owner.locations(this).entrySet()) {
-            out.append("\n  simulated thread ")
-                    .append(other.getKey())
-                    .append(" is waiting at ")
-                    .append(other.getValue());
-        }
-        return out.toString();
+    public final boolean join(Duration max) {
+        return threads.await(this::isDone, max);
     }
 
     /** Returns the topmost stack frame of user code. */
-    public String location() {
-        for (StackTraceElement frame : thread.getStackTrace()) {
+    public final String location() {
+        for (StackTraceElement frame : thread().getStackTrace()) {
             String type = frame.getClassName();
             if (LIBRARY_PREFIXES.stream().noneMatch(type::startsWith) && !INTERNAL_CLASSES.contains(type)) {
                 return text(frame);
@@ -263,7 +73,8 @@ public final class SimThread {
         return "its entry point";
     }
 
-    private static String text(StackTraceElement frame) {
+    /** Formats a stack frame without its class loader and module. */
+    public static String text(StackTraceElement frame) {
         return frame.getClassName()
                 + '.'
                 + frame.getMethodName()
@@ -272,21 +83,5 @@ public final class SimThread {
                 + ':'
                 + frame.getLineNumber()
                 + ')';
-    }
-
-    /** Stops the thread by making every wait throw. Called on the runtime's thread. */
-    void stop() {
-        stopping = true;
-        if (state == State.NEW) {
-            state = State.ENDED;
-        }
-        for (int tries = 0; state == State.PARKED && tries <= MAX_STOP_REQUESTS; tries++) {
-            run();
-        }
-    }
-
-    @Override
-    public String toString() {
-        return "simulated thread " + name + " " + state;
     }
 }

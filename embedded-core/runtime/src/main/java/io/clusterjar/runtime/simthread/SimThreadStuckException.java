@@ -4,7 +4,7 @@ package io.clusterjar.runtime.simthread;
 public final class SimThreadStuckException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    SimThreadStuckException(String message) {
+    public SimThreadStuckException(String message) {
         super(message);
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimThreads {
     /** The real time for which a thread may keep control while blocked, and while running. */
-    record StuckLimits(long waitingMs, long busyMs) {}
+    public record StuckLimits(long waitingMs, long busyMs) {}
 
     private static final StuckLimits DEFAULT_LIMITS = new StuckLimits(10_000, 120_000);
 
     private final SimThreadRuntime runtime;
-    private final List<SimThread> threads = new ArrayList<>();
+    private final List<PlainThread> threads = new ArrayList<>();
     private final List<Waiter> waiters = new ArrayList<>();
+    private final List<Runnable> stopActions = new ArrayList<>();
+    private final AtomicReference<@Nullable Throwable> foreignFailure = new AtomicReference<>();
     private StuckLimits stuckLimits = DEFAULT_LIMITS;
     private BiConsumer<String, Throwable> failureListener = this::recordFailure;
     private @Nullable RuntimeException failure;
@@ -51,15 +54,15 @@ public final class SimThreads {
         this.runtime = runtime;
     }
 
-    NetworkLoop loop() {
+    public NetworkLoop loop() {
         return runtime.loop();
     }
 
-    StuckLimits stuckLimits() {
+    public StuckLimits stuckLimits() {
         return stuckLimits;
     }
 
-    void setStuckLimits(StuckLimits limits) {
+    public void setStuckLimits(StuckLimits limits) {
         stuckLimits = limits;
     }
 
@@ -68,7 +71,12 @@ public final class SimThreads {
     /** Starts a simulated thread at the current instant, after the work that is already due. */
     public SimThread start(String name, SimThread.Body body) {
         runtime.requireOpen();
-        SimThread thread = new SimThread(this, name, body);
+        SimThread caller = current();
+        SimThread sibling = caller == null ? null : caller.startSibling(name, body);
+        if (sibling != null) {
+            return sibling;
+        }
+        PlainThread thread = new PlainThread(this, name, body);
         threads.add(thread);
         loop().submit(loop(), thread::run);
         return thread;
@@ -82,7 +90,7 @@ public final class SimThreads {
 
     /** Returns the unfinished threads in start order. */
     public List<SimThread> alive() {
-        return threads.stream().filter(thread -> !thread.isDone()).toList();
+        return List.copyOf(threads.stream().filter(thread -> !thread.isDone()).toList());
     }
 
     /**
@@ -93,11 +101,12 @@ public final class SimThreads {
         failureListener = listener;
     }
 
-    void setRunning(@Nullable SimThread thread) {
+    /** Records the thread that has control. Null is the runtime's thread. */
+    public void setRunning(@Nullable SimThread thread) {
         running = thread;
     }
 
-    void onEnded(SimThread thread, @Nullable Throwable thrown) {
+    void onEnded(PlainThread thread, @Nullable Throwable thrown) {
         threads.remove(thread);
         if (thrown != null) {
             failureListener.accept(thread.name(), thrown);
@@ -107,6 +116,11 @@ public final class SimThreads {
     /** Reports a failure that occurred outside any simulated thread. */
     public void reportFailure(String source, Throwable thrown) {
         failureListener.accept(source, thrown);
+    }
+
+    /** Reports a failure after the next iteration. Any thread may call this method. */
+    public void reportForeignFailure(Throwable thrown) {
+        foreignFailure.compareAndSet(null, thrown);
     }
 
     private void recordFailure(String source, Throwable thrown) {
@@ -144,11 +158,18 @@ public final class SimThreads {
         return locations;
     }
 
+    /** Adds an action to {@link #stopAll}. It stops the threads that another scheduler runs. */
+    public void onStop(Runnable action) {
+        stopActions.add(action);
+    }
+
     /** Stops all threads by making their waits throw. Called on the runtime's thread. */
     public void stopAll() {
-        for (SimThread thread : new ArrayList<>(threads)) {
+        for (PlainThread thread : new ArrayList<>(threads)) {
             thread.stop();
         }
+        stopActions.forEach(Runnable::run);
+        stopActions.clear();
         threads.clear();
         waiters.clear();
         failure = null;
@@ -212,6 +233,11 @@ public final class SimThreads {
 
     /** Re-evaluates the conditions that threads are waiting for. Called between iterations. */
     public void recheckConditions() {
+        Throwable foreign = foreignFailure.get();
+        if (foreign != null) {
+            foreignFailure.set(null);
+            reportFailure("a thread outside the simulation", foreign);
+        }
         for (int i = 0; i < waiters.size(); i++) {
             Waiter waiter = waiters.get(i);
             if (!waiter.satisfied && waiter.failure == null) {

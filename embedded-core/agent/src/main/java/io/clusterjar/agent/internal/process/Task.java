@@ -1,0 +1,469 @@
+package io.clusterjar.agent.internal.process;
+
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.runtime.simthread.SimThread;
+import io.clusterjar.runtime.simthread.SimThreadStuckException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A thread of a {@link SimProcess}. Methods that block are called on the thread itself. */
+public final class Task extends SimThread {
+    /** The reason why a wait ended. */
+    public enum Wake {
+        SIGNAL,
+        INTERRUPT,
+        TIMEOUT
+    }
+
+    /** The operation that lets the real thread continue. */
+    enum Resumption {
+        START,
+        UNPARK,
+        INTERRUPT
+    }
+
+    private enum State {
+        READY,
+        RUNNING,
+        BLOCKED,
+        ENDED,
+        ABANDONED
+    }
+
+    /** The kind of wait, which determines what ends it. */
+    private enum Wait {
+        SIGNAL,
+        UNINTERRUPTIBLE_SIGNAL,
+        SLEEP,
+        YIELD,
+        PARK,
+        JOIN,
+        NOTIFICATION,
+        MONITOR
+    }
+
+    private final SimProcess process;
+    private final Scheduler scheduler;
+    private final Thread thread;
+    private final int ordinal;
+    private final long key;
+    private final Pacing pacing = new Pacing(this);
+    private final List<Object> enteredMonitors = new ArrayList<>();
+    private final List<Task> joiners = new ArrayList<>(0);
+    private volatile State state = State.READY;
+    private Wait wait = Wait.SIGNAL;
+    private Wake wake = Wake.SIGNAL;
+    /** The monitor, lock or task that the current wait is for. */
+    private @Nullable Object awaited;
+
+    private Timers.@Nullable Timer timer;
+    private @Nullable Throwable failure;
+    private int outsideDepth;
+    private boolean started;
+    private boolean killed;
+    private boolean permit;
+    /** The interrupt status while suspended. The real status would end the real wait. */
+    private boolean interruptPending;
+
+    Task(SimProcess process, Thread thread, int ordinal) {
+        super(process.scheduler().runtime().threads());
+        this.process = process;
+        this.scheduler = process.scheduler();
+        this.thread = thread;
+        this.ordinal = ordinal;
+        this.key = Scheduler.mix(Scheduler.mix(process.name().hashCode(), process.incarnation()), ordinal);
+    }
+
+    /** Returns the task of the calling thread, or null outside a simulation and after {@link #leave}. */
+    public static @Nullable Task current() {
+        Task task = TaskLookup.running();
+        return task != null && task.outsideDepth == 0 ? task : null;
+    }
+
+    /** Like {@link #current}, but also returns the task after {@link #leave}. */
+    public static @Nullable Task running() {
+        return TaskLookup.running();
+    }
+
+    /** Returns the task of a thread, or null if it has none. Any thread may call this method. */
+    public static @Nullable Task of(Thread thread) {
+        return TaskLookup.of(thread);
+    }
+
+    /** Makes the calling thread an ordinary thread, which keeps control. Pass the result to {@link #reenter}. */
+    public static @Nullable Task leave() {
+        Task task = TaskLookup.running();
+        if (task != null) {
+            task.outsideDepth++;
+        }
+        return task;
+    }
+
+    /** Undoes one {@link #leave}. */
+    public static void reenter(@Nullable Task task) {
+        if (task != null) {
+            task.outsideDepth--;
+        }
+    }
+
+    /** Undoes one {@link #leave}, for callers that cannot keep its result. */
+    public static void reenter() {
+        reenter(TaskLookup.running());
+    }
+
+    public SimProcess process() {
+        return process;
+    }
+
+    public Pacing pacing() {
+        return pacing;
+    }
+
+    @Override
+    public Thread thread() {
+        return thread;
+    }
+
+    @Override
+    public String name() {
+        return thread.getName();
+    }
+
+    @Override
+    public boolean isDone() {
+        return state == State.ENDED || state == State.ABANDONED;
+    }
+
+    @Override
+    public Optional<Throwable> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    public boolean isKilled() {
+        return killed;
+    }
+
+    /** Returns true if the watchdog took control from this thread. Any thread may call this method. */
+    public boolean isAbandoned() {
+        return state == State.ABANDONED;
+    }
+
+    /** Returns true if this thread has control. Any thread may call this method. */
+    public boolean isRunning() {
+        return state == State.RUNNING;
+    }
+
+    /** Returns true if the calling thread has control of this task's run. Any thread may call this method. */
+    public boolean isControlledByCaller() {
+        return scheduler.handoff().callerHasControl();
+    }
+
+    /** Returns the state that {@link Thread#getState} reports. */
+    public Thread.State threadState() {
+        return switch (state) {
+            case READY -> isMonitorFree() ? Thread.State.RUNNABLE : Thread.State.BLOCKED;
+            case RUNNING -> Thread.State.RUNNABLE;
+            case BLOCKED -> timer == null ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+            case ENDED, ABANDONED -> Thread.State.TERMINATED;
+        };
+    }
+
+    // ---- waiting
+
+    /**
+     * Blocks until {@link #wake}, an interrupt or the base time {@code untilNs}. The interrupt status stays set.
+     *
+     * @throws KilledError if the process is killed
+     */
+    public Wake block(long untilNs) {
+        return block(Wait.SIGNAL, null, untilNs);
+    }
+
+    @Override
+    protected void park(long untilNs) {
+        block(Wait.UNINTERRUPTIBLE_SIGNAL, null, untilNs);
+    }
+
+    @Override
+    public void wake() {
+        if (wait == Wait.SIGNAL || wait == Wait.UNINTERRUPTIBLE_SIGNAL) {
+            endWait(Wake.SIGNAL);
+        }
+    }
+
+    /** Records a poll that found nothing. Virtual time passes after many of them. */
+    public void backOff() {
+        pacing.onEmptyPoll();
+    }
+
+    /** Blocks until an interrupt or the deadline. */
+    public Wake sleep(long untilNs) {
+        return block(Wait.SLEEP, null, untilNs);
+    }
+
+    void yieldUntil(long untilNs) {
+        block(Wait.YIELD, null, untilNs);
+    }
+
+    /** Blocks until another task ends, an interrupt or the deadline. */
+    public Wake awaitEnd(Task other, long untilNs) {
+        other.joiners.add(this);
+        try {
+            return block(Wait.JOIN, other, untilNs);
+        } finally {
+            other.joiners.remove(this);
+        }
+    }
+
+    /** Implements {@code LockSupport.park}. */
+    public void awaitPermit(@Nullable Object blocker, long untilNs) {
+        if (!permit) {
+            block(Wait.PARK, blocker, untilNs);
+        }
+        permit = false;
+    }
+
+    /** Implements {@code LockSupport.unpark}. */
+    public void grantPermit() {
+        permit = true;
+        if (wait == Wait.PARK) {
+            endWait(Wake.SIGNAL);
+        }
+    }
+
+    /** Interrupts this task while it is suspended. */
+    public void interrupt() {
+        interruptPending = true;
+        if (isInterruptible(wait)) {
+            endWait(Wake.INTERRUPT);
+        }
+    }
+
+    public boolean isInterruptPending() {
+        return interruptPending;
+    }
+
+    void awaitMonitor(Object monitor) {
+        block(Wait.MONITOR, monitor, NEVER);
+    }
+
+    Wake awaitNotification(Object monitor, long untilNs) {
+        return block(Wait.NOTIFICATION, monitor, untilNs);
+    }
+
+    boolean notifyIfWaitingOn(Object monitor) {
+        return awaited == monitor && endWait(Wake.SIGNAL);
+    }
+
+    private static boolean isInterruptible(Wait kind) {
+        return kind != Wait.UNINTERRUPTIBLE_SIGNAL && kind != Wait.YIELD && kind != Wait.MONITOR;
+    }
+
+    private Wake block(Wait kind, @Nullable Object target, long untilNs) {
+        throwIfKilled();
+        if (isInterruptible(kind) && thread.isInterrupted()) {
+            return Wake.INTERRUPT;
+        }
+        outsideDepth++;
+        try {
+            interruptPending = Thread.interrupted();
+            wait = kind;
+            awaited = target;
+            timer = untilNs == NEVER ? null : scheduler.schedule(untilNs, () -> endWait(Wake.TIMEOUT));
+            state = State.BLOCKED;
+            if (kind == Wait.MONITOR) {
+                endWait(Wake.SIGNAL); // the scheduler picks it once the monitor is free
+            }
+            suspend();
+            awaited = null;
+            pacing.onResume(kind == Wait.YIELD);
+        } finally {
+            outsideDepth--;
+        }
+        throwIfKilled();
+        return wake;
+    }
+
+    private void suspend() {
+        scheduler.monitors().onSuspend(this);
+        String deadlock = Deadlocks.find(this);
+        if (deadlock != null) {
+            scheduler.fail(new SimThreadStuckException(deadlock));
+        }
+        Object released = wait == Wait.NOTIFICATION ? awaited : null;
+        Handoff handoff = scheduler.handoff();
+        handoff.passTo(scheduler.next());
+        if (released == null) {
+            handoff.awaitTurn(this);
+        } else {
+            handoff.awaitTurn(this, released);
+        }
+        scheduler.monitors().onResume(this);
+        restoreInterrupt();
+    }
+
+    private void restoreInterrupt() {
+        if (interruptPending) {
+            interruptPending = false;
+            JdkThreads.setInterrupted(thread);
+        }
+    }
+
+    private boolean endWait(Wake reason) {
+        if (state != State.BLOCKED) {
+            return false;
+        }
+        Timers.cancel(timer);
+        timer = null;
+        wake = reason;
+        state = State.READY;
+        scheduler.makeReady(this);
+        return true;
+    }
+
+    // ---- scheduling
+
+    /** Returns the position in the start order of the process, from 1. */
+    public int ordinal() {
+        return ordinal;
+    }
+
+    long key() {
+        return key;
+    }
+
+    public boolean isOutside() {
+        return outsideDepth > 0;
+    }
+
+    List<Object> enteredMonitors() {
+        return enteredMonitors;
+    }
+
+    /** Returns the monitor that this task must enter before it continues. */
+    @Nullable
+    Object wantedMonitor() {
+        return wait == Wait.MONITOR || wait == Wait.NOTIFICATION ? awaited : null;
+    }
+
+    private boolean isMonitorFree() {
+        Object monitor = wantedMonitor();
+        return monitor == null || scheduler.monitors().holder(monitor) == null;
+    }
+
+    boolean canRun() {
+        return !process.isPaused() && ((killed && wait == Wait.MONITOR) || isMonitorFree());
+    }
+
+    /** Returns the task without which this one cannot continue, if it is known. */
+    @Nullable
+    Task awaitedTask() {
+        Object monitor = wantedMonitor();
+        if (state == State.READY && monitor != null && !killed) {
+            return scheduler.monitors().holder(monitor);
+        }
+        if (state != State.BLOCKED || timer != null) {
+            return null;
+        }
+        Thread owner = wait == Wait.PARK ? JdkThreads.owner(awaited) : null;
+        return owner != null ? of(owner) : wait == Wait.JOIN ? (Task) awaited : null;
+    }
+
+    Resumption prepareToRun() {
+        state = State.RUNNING;
+        if (started) {
+            return wait == Wait.NOTIFICATION ? Resumption.INTERRUPT : Resumption.UNPARK;
+        }
+        started = true;
+        pacing.onResume(false);
+        thread.setDaemon(true); // an abandoned thread must not keep the JVM alive
+        restoreInterrupt();
+        return Resumption.START;
+    }
+
+    @Override
+    protected @Nullable SimThread startSibling(String name, Body body) {
+        return isOutside() ? null : process.start(name, body);
+    }
+
+    // ---- ending
+
+    static void runBody(Body body) {
+        Task task = TaskLookup.running();
+        try {
+            body.run();
+        } catch (Throwable e) {
+            if (task != null && !task.killed) {
+                task.failure = e;
+                task.scheduler.fail(e);
+            }
+        } finally {
+            exitCurrent();
+        }
+    }
+
+    /** Ends the task of the calling thread, if it has one, and passes control on. */
+    public static void exitCurrent() {
+        Task task = TaskLookup.running();
+        if (task != null) {
+            task.outsideDepth++;
+            task.end(State.ENDED);
+            task.scheduler.handoff().passTo(task.scheduler.next());
+        } else if ((task = of(Thread.currentThread())) != null && task.isAbandoned()) {
+            TaskLookup.remove(task);
+        }
+    }
+
+    /** Ends a task that was killed before it first ran. Returns true if it did. */
+    boolean discardIfUnstarted() {
+        if (killed && !started) {
+            end(State.ENDED);
+        }
+        return isDone();
+    }
+
+    void abandon() {
+        killed = true;
+        end(State.ABANDONED);
+    }
+
+    private void end(State last) {
+        state = last;
+        process.remove(this);
+        joiners.forEach(joiner -> joiner.endWait(Wake.SIGNAL));
+    }
+
+    void kill() {
+        killed = true;
+        endWait(Wake.SIGNAL);
+    }
+
+    /** Throws {@link KilledError} if this thread must unwind. */
+    public void throwIfKilled() {
+        if (killed) {
+            throw new KilledError();
+        }
+    }
+
+    /**
+     * Fails the run with this thread's name and stack. Returns the error that the thread should throw to unwind.
+     *
+     * @param reason a sentence without its subject, such as "opened a socket to example.com:80"
+     */
+    public Error fail(String reason) {
+        if (!killed) {
+            outsideDepth++;
+            scheduler.fail(new SimThreadStuckException(describe(reason)));
+            outsideDepth--;
+            kill();
+        }
+        return new KilledError();
+    }
+
+    /** Returns a sentence about this thread, followed by its stack. Any thread may call this method. */
+    public String describe(String predicate) {
+        return "Thread " + name() + " of " + process.name() + " " + predicate + Stacks.of(thread);
+    }
+}

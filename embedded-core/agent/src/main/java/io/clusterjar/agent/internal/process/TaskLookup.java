@@ -1,0 +1,75 @@
+package io.clusterjar.agent.internal.process;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the task of a real thread. Thread-safe. It uses no thread-local, because the JDK clears those of some pool
+ * threads, and no lock or clock, because hooks in those classes call it.
+ */
+final class TaskLookup {
+    private static final Map<Key, Task> TASKS = new ConcurrentHashMap<>();
+
+    /** One element per run in progress. Copied on write. */
+    private static volatile Handoff[] runs = new Handoff[0];
+
+    private TaskLookup() {}
+
+    /** Compares threads by identity, because a subclass can override {@code equals}. */
+    private static final class Key {
+        private final Thread thread;
+
+        Key(Thread thread) {
+            this.thread = thread;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key key && key.thread == thread;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(thread);
+        }
+    }
+
+    static boolean isActive() {
+        return runs.length > 0;
+    }
+
+    /** Returns the task of the calling thread if it has control. */
+    static @Nullable Task running() {
+        for (Handoff run : runs) {
+            Task task = run.running();
+            if (task != null && task.thread() == Thread.currentThread()) {
+                return task;
+            }
+        }
+        return null;
+    }
+
+    static @Nullable Task of(Thread thread) {
+        return TASKS.isEmpty() ? null : TASKS.get(new Key(thread));
+    }
+
+    static void add(Task task) {
+        TASKS.put(new Key(task.thread()), task);
+    }
+
+    static void remove(Task task) {
+        TASKS.remove(new Key(task.thread()));
+    }
+
+    static synchronized void add(Handoff run) {
+        Handoff[] more = Arrays.copyOf(runs, runs.length + 1);
+        more[runs.length] = run;
+        runs = more;
+    }
+
+    static synchronized void remove(Handoff run) {
+        runs = Arrays.stream(runs).filter(other -> other != run).toArray(Handoff[]::new);
+    }
+}

@@ -1,0 +1,84 @@
+package io.clusterjar.agent.internal.process;
+
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.runtime.simthread.SimThreads;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects a task that keeps control. It counts polls and the task's own CPU time, so that neither a debugger nor a
+ * loaded machine triggers it. Used by the runtime's thread while a task runs.
+ */
+final class Watchdog {
+    static final long POLL_MS = 200;
+
+    /** Class loading can wait for the classes that parallel runs load. */
+    private static final int OUTSIDE_FACTOR = 12;
+
+    private static final int MONITOR_POLLS = 3;
+
+    private final ThreadMXBean jvm = ManagementFactory.getThreadMXBean();
+    private final SimThreads.StuckLimits limits;
+    private final List<Task> tasks;
+    private long watchedSwitch = -1;
+    private long cpuNs;
+    private long busyNs;
+    private long waitedMs;
+    private int monitorPolls;
+
+    Watchdog(SimThreads.StuckLimits limits, List<Task> tasks) {
+        this.limits = limits;
+        this.tasks = tasks;
+    }
+
+    /** Returns what the task is stuck in, or null if it may continue. */
+    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
+    @Nullable
+    String poll(Task task, long switches) {
+        long id = task.thread().getId();
+        ThreadInfo info = jvm.getThreadInfo(id);
+        long previousCpuNs = cpuNs;
+        cpuNs = jvm.isThreadCpuTimeSupported() ? jvm.getThreadCpuTime(id) : -1;
+        if (switches != watchedSwitch || info == null) {
+            watchedSwitch = switches;
+            busyNs = 0;
+            waitedMs = 0;
+            monitorPolls = 0;
+            return null;
+        }
+        boolean runnable = info.getThreadState() == Thread.State.RUNNABLE;
+        long usedNs = cpuNs >= 0 ? cpuNs - previousCpuNs : runnable ? POLL_MS * 1_000_000 : 0;
+        busyNs += usedNs;
+        waitedMs = runnable && usedNs > 0 ? 0 : waitedMs + POLL_MS;
+        Task owner = suspendedTask(info.getLockOwnerId());
+        monitorPolls = owner == null ? 0 : monitorPolls + 1;
+        if (owner != null && monitorPolls >= MONITOR_POLLS) {
+            return "needs a monitor inside the JDK (" + info.getLockInfo().getClassName() + ") that thread "
+                    + owner.name() + " holds while it waits at " + owner.location()
+                    + ". Do not block inside a callback such as that of ConcurrentHashMap.computeIfAbsent";
+        }
+        if (waitedMs >= limits.waitingMs() * (task.isOutside() ? OUTSIDE_FACTOR : 1)) {
+            return "blocked for " + Durations.formatMs(waitedMs) + " of real time, which stops virtual time. It waits"
+                    + " for a file, a native call or a thread outside the simulation. Replace that with a fake";
+        }
+        if (busyNs / 1_000_000 >= limits.busyMs()) {
+            return "used " + Durations.formatMs(limits.busyMs()) + " of CPU time without blocking";
+        }
+        return null;
+    }
+
+    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
+    private @Nullable Task suspendedTask(long id) {
+        if (id >= 0) {
+            for (Task task : tasks.toArray(new Task[0])) {
+                if (task != null && !task.isDone() && task.thread().getId() == id) {
+                    return task;
+                }
+            }
+        }
+        return null;
+    }
+}
