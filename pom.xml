@@ -281,6 +281,11 @@
           <version>3.9.0</version>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.1</version>
@@ -604,7 +609,7 @@
               <failOnWarnings>true</failOnWarnings>
               <show>protected</show>
               <!-- Exported only to other clusterjar modules. -->
-              <excludePackageNames>io.clusterjar.internal,io.clusterjar.internal.*,io.clusterjar.junit5.internal</excludePackageNames>
+              <excludePackageNames>io.clusterjar.internal,io.clusterjar.internal.*,io.clusterjar.junit5.internal,io.clusterjar.agent.internal.*</excludePackageNames>
               <quiet>true</quiet>
               <additionalOptions>-Xmaxwarns 1000</additionalOptions>
               <notimestamp>true</notimestamp>

@@ -19,6 +19,8 @@
     <module.name>io.clusterjar.agent</module.name>
     <!-- Spring Boot 4 tests run on JUnit 6. -->
     <junit.version>6.0.3</junit.version>
+    <!-- The previous major version of Lettuce, which uses Netty 4.1. -->
+    <lettuce.older.version>6.8.2.RELEASE</lettuce.older.version>
     <awaitility.version>4.3.0</awaitility.version>
   </properties>
 
@@ -99,6 +101,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Simulated clients must not pick a native transport that is on the class path. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
@@ -106,7 +115,116 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <!-- The jar is built before the tests, because they and the billing sample pass it to -javaagent. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <phase>process-classes</phase>
+            <configuration>
+              <!-- Otherwise, a second build would shade the shaded jar. -->
+              <forceCreation>true</forceCreation>
+              <archive>
+                <manifestEntries>
+                  <Premain-Class>io.clusterjar.agent.internal.boot.Agent</Premain-Class>
+                  <Can-Retransform-Classes>true</Can-Retransform-Classes>
+                </manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate-asm</id>
+            <phase>process-test-sources</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <dependencyReducedPomLocation>${project.build.directory}/reduced-pom.xml</dependencyReducedPomLocation>
+              <artifactSet>
+                <includes>
+                  <include>org.ow2.asm:*</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>org.objectweb.asm</pattern>
+                  <shadedPattern>io.clusterjar.agent.internal.asm</shadedPattern>
+                </relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>org.ow2.asm:*</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>@{measured} -ea -XX:+UseSerialGC ${test.jit} "-javaagent:${project.build.directory}/${project.build.finalName}.jar"</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
+    <!-- Runs the compiled Lettuce tests again with Lettuce 6. -->
+    <profile>
+      <id>slow</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>older-clients</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/*Lettuce*Test.java</include>
+                  </includes>
+                  <reportNameSuffix>older-clients</reportNameSuffix>
+                  <!-- Also excludes Redisson, so that Lettuce determines the Netty version. -->
+                  <classpathDependencyExcludes>
+                    <classpathDependencyExclude>io.lettuce:lettuce-core</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.redisson:redisson</classpathDependencyExclude>
+                    <classpathDependencyExclude>io.netty:*</classpathDependencyExclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>io.lettuce</groupId>
+                      <artifactId>lettuce-core</artifactId>
+                      <version>${lettuce.older.version}</version>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>test-modules</id>
       <activation>

@@ -55,4 +55,31 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Finds the agent's jar within this build. Your project needs only the line in
+           docs/reference/simulated-applications.md. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>locate-agent</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>properties</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>@{measured} -ea -XX:+UseSerialGC ${test.jit} "-javaagent:${io.clusterjar:clusterjar-agent:jar}"</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
