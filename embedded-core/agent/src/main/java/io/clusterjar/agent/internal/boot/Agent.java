@@ -29,6 +29,7 @@ public final class Agent {
      * @throws IllegalStateException if the JVM was started without the agent, or the JDK cannot be patched
      */
     public static synchronized Rules install() {
+        SetupCheck.requireClassPath();
         Instrumentation available = instrumentation();
         if (patcher == null && failure == null) {
             try {
@@ -41,7 +42,7 @@ public final class Agent {
         }
         Throwable cause = patcher == null ? failure : patcher.failure();
         if (patcher == null || cause != null) {
-            throw new IllegalStateException(SetupMessages.unsupportedJdk(cause), cause);
+            throw new IllegalStateException(SetupCheck.unsupportedJdk(cause), cause);
         }
         return patcher.rules();
     }
@@ -49,7 +50,7 @@ public final class Agent {
     static Instrumentation instrumentation() {
         Instrumentation available = instrumentation;
         if (available == null) {
-            throw new IllegalStateException(SetupMessages.missingAgent());
+            throw new IllegalStateException(SetupCheck.missingAgent());
         }
         return available;
     }

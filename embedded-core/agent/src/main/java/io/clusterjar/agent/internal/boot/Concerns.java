@@ -1,5 +1,8 @@
 package io.clusterjar.agent.internal.boot;
 
+import io.clusterjar.agent.internal.loader.Outside;
+import io.clusterjar.agent.internal.loader.ProcessExit;
+import io.clusterjar.agent.internal.loader.SystemProperties;
 import io.clusterjar.agent.internal.rewrite.Rules;
 
 /** The list of everything that registers rules. Class visitors run in this order. */
@@ -20,6 +23,9 @@ final class Concerns {
         // Network
 
         // System properties, exit and static initializers
+        SystemProperties.register(rules);
+        ProcessExit.register(rules);
+        Outside.register(rules);
 
         return rules;
     }

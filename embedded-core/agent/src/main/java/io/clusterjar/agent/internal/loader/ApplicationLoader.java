@@ -1,6 +1,9 @@
 package io.clusterjar.agent.internal.loader;
 
+import io.clusterjar.agent.internal.boot.SetupCheck;
 import java.security.SecureClassLoader;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,7 @@ public final class ApplicationLoader extends SecureClassLoader {
     }
 
     private final ClassPath classPath;
+    private final Map<String, String> properties = new ConcurrentHashMap<>(LibrarySettings.PROPERTIES);
 
     ApplicationLoader(ClassPath classPath) {
         super(classPath.source());
@@ -23,11 +27,17 @@ public final class ApplicationLoader extends SecureClassLoader {
 
     /** Returns this loader's version of a class of the test's class path, without initializing it. */
     public Class<?> reload(Class<?> type) {
+        SetupCheck.requireUnnamedModule(type);
         try {
             return type.isPrimitive() ? type : Class.forName(type.getName(), false, this);
         } catch (ClassNotFoundException e) {
             throw new IllegalArgumentException("class=" + type.getName() + " must be on the test's class path", e);
         }
+    }
+
+    /** Returns the system properties that differ from the JVM's in every process of this loader. */
+    Map<String, String> properties() {
+        return properties;
     }
 
     @Override

@@ -30,16 +30,16 @@ final class ClassPath {
             List.of("org/junit/", "org/opentest4j/", "org/apiguardian/", "org/jacoco/agent/", "com/intellij/rt/");
 
     private static final String PRODUCT = "io/clusterjar/";
+    private static final String SAMPLES = PRODUCT + "samples/";
 
     /** Product packages that link to the application's libraries. */
     private static final List<String> RELOADED_PRODUCT =
-            List.of(PRODUCT + "spring/", PRODUCT + "agent/internal/spring/");
+            List.of(PRODUCT + "assertj/", PRODUCT + "spring/", PRODUCT + "agent/internal/spring/");
 
     /** A jar or directory. */
     record Root(CodeSource codeSource, @Nullable Manifest manifest) {}
 
     /** A rewritten class. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Definition(byte[] bytes, Root root) {}
 
     private final ClassLoader source;
@@ -80,9 +80,10 @@ final class ClassPath {
         if (url.getProtocol().equals("jrt") || startsWithAny(name, SHARED)) {
             return true;
         }
-        // The project's own tests are in the product's packages.
+        // The project's own samples and tests are in the product's packages.
         return name.startsWith(PRODUCT)
                 && !startsWithAny(name, RELOADED_PRODUCT)
+                && !name.startsWith(SAMPLES)
                 && !url.getPath().contains("/test-classes/" + PRODUCT);
     }
 
@@ -115,9 +116,8 @@ final class ClassPath {
         if (isShared(name, url)) {
             return Origin.SHARED;
         }
-        return url.getProtocol().equals("file") && !startsWithAny(name, RELOADED_PRODUCT)
-                ? Origin.APPLICATION
-                : Origin.LIBRARY;
+        boolean inDirectory = url.getProtocol().equals("file") && !startsWithAny(name, RELOADED_PRODUCT);
+        return inDirectory || name.startsWith(SAMPLES) ? Origin.APPLICATION : Origin.LIBRARY;
     }
 
     private Root root(String name, URL url) throws IOException {
