@@ -213,7 +213,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      */
     public Fault restartAtNewAddress(OldAddress oldAddress) {
         Objects.requireNonNull(oldAddress, "oldAddress");
-        return controller().relocations().move(server, oldAddress);
+        return controller().relocations().move(server, oldAddress, false);
     }
 
     /**

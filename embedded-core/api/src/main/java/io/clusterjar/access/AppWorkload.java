@@ -14,6 +14,12 @@ public interface AppWorkload extends Workload {
     List<String> instanceNames();
 
     /**
+     * Ends the instances, so that their writes cannot keep the deployment from converging. Called on the run's owner
+     * thread once the workload's threads have ended, unless the run has failed.
+     */
+    void stop(Run run);
+
+    /**
      * Releases what {@link #start} has created. Called once per run on its owner thread, after the result is known and
      * before the deployment closes, also after a violation and if {@code start} threw. An exception fails a run that
      * had passed.

@@ -1,29 +1,38 @@
 package io.clusterjar.simulation;
 
+import java.util.regex.Pattern;
+import io.clusterjar.access.AppWorkload;
 import io.clusterjar.check.InvariantViolation;
 import java.util.Arrays;
 import java.util.Optional;
 
 /**
  * The signature of a failure. All workload exceptions share one invariant name, so they are distinguished by type and
- * location.
+ * location. Both are names, because two runs of an application may use different class loaders.
  *
  * @param invariant the violated invariant
  * @param thrown the type of the workload's exception; empty for other failures
  * @param location the frame in the workload's own code; empty matches any location
  */
-record FailureSignature(String invariant, Optional<Class<?>> thrown, Optional<StackTraceElement> location) {
+record FailureSignature(String invariant, Optional<String> thrown, Optional<String> location) {
+    /** The packages of the JDK and of assertion libraries, whose frames do not identify a failure. */
+    private static final Pattern LIBRARY = Pattern.compile(
+            "(java|jdk|sun|kotlin|org\\.(junit|opentest4j|assertj|hamcrest)|com\\.google\\.common\\.truth)\\..*");
+
     static FailureSignature of(InvariantViolation violation, Workload workload) {
         Throwable cause = violation.getCause();
         if (cause == null || !violation.invariant().equals(SeedRun.WORKLOAD)) {
             return new FailureSignature(violation.invariant(), Optional.empty(), Optional.empty());
         }
         String workloadClass = topLevelClass(workload.getClass().getName());
-        Optional<StackTraceElement> location = Arrays.stream(cause.getStackTrace())
+        Optional<String> location = Arrays.stream(cause.getStackTrace())
                 .takeWhile(frame -> !isStartOfRun(frame))
-                .filter(frame -> topLevelClass(frame.getClassName()).equals(workloadClass))
+                .filter(frame -> workload instanceof AppWorkload
+                        ? !LIBRARY.matcher(frame.getClassName()).matches()
+                        : topLevelClass(frame.getClassName()).equals(workloadClass))
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber())
                 .findFirst();
-        return new FailureSignature(violation.invariant(), Optional.of(cause.getClass()), location);
+        return new FailureSignature(violation.invariant(), Optional.of(cause.getClass().getName()), location);
     }
 
     /** Returns true for the outermost frame of a run. The frames below it belong to the caller. */

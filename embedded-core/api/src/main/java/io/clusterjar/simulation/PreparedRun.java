@@ -18,11 +18,18 @@ import io.clusterjar.RedisDeployment;
 public final class PreparedRun implements AutoCloseable {
     private final SeedRun run;
     private final RedisDeployment deployment;
+    private final Workload ownWorkload;
     private boolean played;
 
     PreparedRun(SeedRun run) {
         this.run = run;
         this.deployment = run.deployment();
+        this.ownWorkload = run.settings().workload;
+    }
+
+    /** Executes the run with the simulation's own workload. */
+    SeedResult play() {
+        return play(ownWorkload);
     }
 
     /** Returns the run. Its clients may be used before {@link #play}; their calls advance virtual time. */

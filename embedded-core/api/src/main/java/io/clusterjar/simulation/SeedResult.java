@@ -19,7 +19,8 @@ import java.util.Set;
  * @param replayLine the line to pass to {@link Simulation#replay}
  * @param traceHash a 64-bit hash of the run; equal for identical runs
  * @param probes the probes reached
- * @param remark an explanation if this is a replay that differs from the original run; otherwise empty
+ * @param remark an explanation if this is a replay that differs from the original run, or if a failing seed of an
+ *     application ran differently when it was repeated; otherwise empty
  * @param events the most recent events, oldest first; after a violation, preceded by the state of the deployment
  * @since 0.1.0
  */

@@ -102,6 +102,7 @@ final class SeedRun implements Run, DeploymentListener {
      */
     static SeedRun start(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
         settings.checkSteps(plan);
+        settings.checkInstances(plan);
         RedisDeployment deployment = settings.spec.startStepped(seed);
         try {
             Launcher launcher = Handles.deployment(deployment).launcher();
@@ -114,12 +115,8 @@ final class SeedRun implements Run, DeploymentListener {
         }
     }
 
-    static SeedResult execute(SimulationSettings settings, long seed, FaultPlan plan) {
-        SeedRun run = start(settings, seed, plan, null);
-        RedisDeployment deployment = run.deployment;
-        try (deployment) {
-            return run.play(settings.workload);
-        }
+    SimulationSettings settings() {
+        return settings;
     }
 
     SeedResult play(Workload workload) {
@@ -158,6 +155,10 @@ final class SeedRun implements Run, DeploymentListener {
         if (violation == null) {
             runGuarded(this::heal);
             awaitThreads();
+        }
+        if (violation == null && workload instanceof AppWorkload application) {
+            Handles.deployment(deployment).allInstances().forEach(AppInstance::stopped);
+            runGuarded(() -> application.stop(this));
         }
         if (violation == null) {
             new ConvergenceCheck(this, settings.convergence).await();

@@ -32,7 +32,7 @@ final class SeedSweep {
             return null;
         }
         long seed = seeds.seed(nextIndex++);
-        return () -> add(SeedRun.execute(settings, seed, settings.plan(seed)));
+        return () -> add(RecordedRun.execute(settings, seed, settings.plan(seed)).verified());
     }
 
     private synchronized void add(SeedResult result) {

@@ -1,5 +1,9 @@
 package io.clusterjar.simulation;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.Reruns;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -26,6 +30,7 @@ final class Shrinker {
     private final List<String> steps = new ArrayList<>();
     private Candidate best;
     private SeedResult result;
+    private @Nullable RecordedRun bestRun;
     private int runs;
 
     /** The inputs of a run, other than its seed. */
@@ -46,18 +51,25 @@ final class Shrinker {
                         FailureSignature.of(violation, settings.workload).withoutLocation())
                 .orElseThrow(() -> new IllegalArgumentException(
                         "seed=" + failure.seed() + " passed, so there is nothing to shrink"));
-        this.maxRuns = maxRuns;
+        // The last run of an application repeats the smallest failure.
+        this.maxRuns = settings.workload instanceof AppWorkload ? Math.max(1, maxRuns - 1) : maxRuns;
         this.original = failure;
         this.best = new Candidate(settings, failure.plan());
         this.result = failure;
     }
 
     Shrunk shrink() {
+        if (Reruns.isNondeterministic(original)) {
+            throw cannotShrink(original.remark().orElseThrow());
+        }
         if (!tryCandidate(best, "")) {
             throw new IllegalArgumentException("seed=" + seed + " does not violate " + signature.invariant()
                     + " in this simulation: " + result.replayLine());
         }
         signature = FailureSignature.of(result.violation().orElseThrow(), best.settings.workload);
+        if (result.traceHash() != original.traceHash()) {
+            requireDeterminism();
+        }
         int previousSteps;
         do {
             previousSteps = steps.size();
@@ -69,11 +81,29 @@ final class Shrinker {
             reduceLoad();
             removeJitter();
         } while (steps.size() > previousSteps && runs < maxRuns);
+        if (!steps.isEmpty()) {
+            requireDeterminism();
+        }
         SimulationSettings minimal = best.settings.with(next -> {
             next.faults = best.plan;
             next.seeds = Seeds.range(seed, seed);
         });
         return new Shrunk(original, result, new Simulation(minimal), runs, steps);
+    }
+
+    /** Repeats an application's smallest failure so far. If the runs differ, reductions were kept by chance. */
+    private void requireDeterminism() {
+        if (bestRun != null && bestRun.log() != null) {
+            runs++;
+            Optional<String> difference = bestRun.differenceFromRerun();
+            if (difference.isPresent()) {
+                throw cannotShrink(difference.get());
+            }
+        }
+    }
+
+    private IllegalArgumentException cannotShrink(String difference) {
+        return new IllegalArgumentException("seed=" + seed + " cannot be shrunk, because " + difference);
     }
 
     /** Runs a candidate and keeps it if it fails in the same way. */
@@ -82,13 +112,15 @@ final class Shrinker {
             return false;
         }
         runs++;
-        SeedResult outcome = SeedRun.execute(candidate.settings, seed, candidate.plan);
+        RecordedRun run = RecordedRun.execute(candidate.settings, seed, candidate.plan);
+        SeedResult outcome = run.result();
         boolean same = outcome.violation()
                 .filter(found -> signature.matches(FailureSignature.of(found, candidate.settings.workload)))
                 .isPresent();
         if (same) {
             best = candidate;
             result = outcome;
+            bestRun = run;
             if (!step.isEmpty()) {
                 steps.add(step);
             }

@@ -36,6 +36,9 @@ import java.util.function.Consumer;
  * are healed and stopped nodes restart. The deployment must then converge within {@link #convergence}, and the
  * invariants make their final checks. The same seed produces the same run on any machine and JVM.
  *
+ * <p>If the workload runs application instances, a failing seed is run twice. {@link SeedResult#remark} reports the
+ * first difference between the runs.
+ *
  * <p>Immutable and thread-safe. Each configuration method returns a new simulation.
  *
  * @since 0.1.0
@@ -262,13 +265,13 @@ public final class Simulation {
     /** Runs one seed with the same faults as in {@link #run}. */
     public SeedResult runSeed(long seed) {
         settings.check();
-        return SeedRun.execute(settings, seed, settings.plan(seed));
+        return RecordedRun.execute(settings, seed, settings.plan(seed)).verified();
     }
 
     /** Runs one seed with the given plan instead of the configured faults. */
     public SeedResult runSeed(long seed, FaultPlan plan) {
         Objects.requireNonNull(plan, "plan");
-        return SeedRun.execute(settings, seed, plan);
+        return RecordedRun.execute(settings, seed, plan).verified();
     }
 
     /**
@@ -279,9 +282,7 @@ public final class Simulation {
      * @throws IllegalArgumentException if the line is malformed or belongs to a different deployment or fault plan
      */
     public SeedResult replay(String line) {
-        try (PreparedRun prepared = prepare(line)) {
-            return prepared.play(settings.workload);
-        }
+        return RecordedRun.execute(start(line)).verified();
     }
 
     /**
@@ -289,7 +290,8 @@ public final class Simulation {
      * the same invariant or, if the workload threw, throws the same exception type from the same place.
      *
      * @param failure a failed run or replay of this simulation
-     * @throws IllegalArgumentException if the run passed, or this simulation does not reproduce the failure
+     * @throws IllegalArgumentException if the run passed, this simulation does not reproduce the failure, or two runs
+     *     of an application differ
      */
     public Shrunk shrink(SeedResult failure) {
         return shrink(failure, MAX_SHRINKING_RUNS);
@@ -344,6 +346,10 @@ public final class Simulation {
      * @throws IllegalArgumentException in the same cases as {@link #replay}
      */
     public PreparedRun prepare(String line) {
+        return new PreparedRun(start(line));
+    }
+
+    private SeedRun start(String line) {
         ReplayLine parsed = ReplayLine.parse(Objects.requireNonNull(line, "line"));
         SimulationSettings resized = resizedFor(parsed);
         if (parsed.spec() != resized.specHash()) {
@@ -361,7 +367,7 @@ public final class Simulation {
                     "line=" + line + " belongs to a different fault plan; for this seed the simulation generates plan="
                             + TextHash.hex(plan.hash()) + ReplayVersion.hint(parsed) + "\n" + plan);
         }
-        return new PreparedRun(SeedRun.start(resized, parsed.seed(), plan, parsed));
+        return SeedRun.start(resized, parsed.seed(), plan, parsed);
     }
 
     /** Returns the fault plan for a seed. */

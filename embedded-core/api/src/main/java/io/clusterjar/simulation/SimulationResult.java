@@ -1,5 +1,6 @@
 package io.clusterjar.simulation;
 
+import io.clusterjar.access.Reruns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -101,6 +102,10 @@ public final class SimulationResult {
 
     private StringBuilder header() {
         StringBuilder out = new StringBuilder(runs() + " runs, " + failures().size() + " failed\n");
+        long unstable = failures().stream().filter(Reruns::isNondeterministic).count();
+        if (unstable > 0) {
+            out.append("failing seeds that ran differently when repeated: ").append(unstable).append('\n');
+        }
         if (!missed.isEmpty()) {
             out.append("probes never reached: ").append(missed).append('\n');
         }

@@ -1,5 +1,10 @@
 package io.clusterjar.simulation;
 
+import io.clusterjar.simulation.plan.FaultMix;
+import io.clusterjar.internal.simulation.plan.FaultPlanGenerator;
+import io.clusterjar.internal.simulation.plan.TopologyCheck;
+import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.access.AppWorkload;
 import io.clusterjar.DeploymentSpec;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.util.TextHash;
@@ -68,11 +73,27 @@ final class SimulationSettings implements Cloneable {
     void check() {
         if (faults instanceof FaultPlan plan) {
             plan.check(duration);
+            checkInstances(plan);
         }
     }
 
+    /** Rejects the steps that pause, crash or skew a client that is not an application instance. */
+    void checkInstances(FaultPlan plan) {
+        for (FaultStep step : plan.steps()) {
+            TopologyCheck.instanceProblem(FaultValue.of(step.fault()), instanceNames()).ifPresent(reason -> {
+                throw new IllegalArgumentException("step=" + step + ": " + reason);
+            });
+        }
+    }
+
+    private List<String> instanceNames() {
+        return workload instanceof AppWorkload application ? application.instanceNames() : List.of();
+    }
+
     FaultPlan plan(long seed) {
-        return faults.plan(seed, topology(), duration);
+        return faults instanceof FaultMix mix
+                ? new FaultPlanGenerator(mix, seed, topology(), instanceNames(), duration.toMillis()).generate()
+                : faults.plan(seed, topology(), duration);
     }
 
     ReplayLine replayLine(long seed, FaultPlan plan, long trace) {

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.chaos;
 
+import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterjarException;
@@ -109,6 +110,9 @@ public final class ChaosController {
                     .filter(single -> !names.contains(single.toString()))
                     .findFirst()
                     .map(missing -> missing + " does not exist; the deployment has " + names)
+                    .or(() -> TopologyCheck.instanceProblem(
+                            fault,
+                            deployment.allInstances().stream().map(AppInstance::name).toList()))
                     .or(() -> TopologyCheck.problem(
                             mapNodes(fault, node -> Selector.nodes(names.indexOf(node.toString()))), largest));
             if (problem.isPresent()) {

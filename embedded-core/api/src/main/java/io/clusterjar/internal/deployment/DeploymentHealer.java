@@ -1,5 +1,6 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.Fault;
 import io.clusterjar.internal.fault.spec.Target;
 import java.time.Duration;
@@ -16,6 +17,9 @@ public final class DeploymentHealer {
     public static void healAll(Deployment deployment, boolean keepClock) {
         deployment.checkOpen();
         deployment.nodeController().healAll(keepClock);
+        for (AppInstance instance : deployment.allInstances()) {
+            instance.heal();
+        }
         List<? extends Fault> migrations = deployment.faultRegistry().activeOn(Target.MIGRATION);
         if (!migrations.isEmpty()) {
             // A restarted master can keep its FAIL flag for two node timeouts, and a frozen clock never ends that.

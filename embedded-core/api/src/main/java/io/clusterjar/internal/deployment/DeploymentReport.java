@@ -1,5 +1,6 @@
 package io.clusterjar.internal.deployment;
 
+import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.ProcessExit;
@@ -44,6 +45,9 @@ public final class DeploymentReport {
                         .append(server.isProxy() ? line : "  " + line)
                         .append('\n'));
         out.append(sentinels.isEmpty() ? "" : "sentinels:\n").append(sentinels);
+        if (!deployment.allInstances().isEmpty()) {
+            appendSection(out, "instances", deployment.allInstances().stream().map(AppInstance::describe).toList());
+        }
         out.append("time: ").append(deployment.clock().now());
         ClockOffsets.describe(deployment.launcher()).ifPresent(offsets -> out.append(" (" + offsets + ")"));
         out.append('\n');

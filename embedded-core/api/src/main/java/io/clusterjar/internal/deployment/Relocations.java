@@ -1,5 +1,6 @@
 package io.clusterjar.internal.deployment;
 
+import java.util.Objects;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
@@ -36,6 +37,8 @@ public final class Relocations {
     private final VacatedAddresses vacated;
     /** The original address of each node that is not at it. Includes removed nodes, which a reset may restore. */
     private final Map<Server, Address> originals = new LinkedHashMap<>();
+    /** The first address of each node that has moved permanently. */
+    private final Map<Server, Address> abandoned = new LinkedHashMap<>();
 
     Relocations(Deployment deployment) {
         this.deployment = deployment;
@@ -45,12 +48,15 @@ public final class Relocations {
         vacated = new VacatedAddresses(launcher.runtime());
     }
 
-    /** Restarts a node on a free port. */
-    public Fault move(Server node, OldAddress oldAddress) {
-        FaultValue value = FaultValue.ofNode(Kind.ADDRESS, node.name(), "oldAddress", oldAddress);
+    /** Restarts a node on a free port. After a permanent move, only a reset returns it to its original address. */
+    public Fault move(Server node, OldAddress oldAddress, boolean permanent) {
+        FaultValue value = FaultValue.ofNode(Kind.ADDRESS, node.name(), "oldAddress", oldAddress, "permanent", permanent);
         return relocate(List.of(node), value, () -> {
             Address old = leave(node, oldAddress == OldAddress.SILENT);
             node.managedNode().addresses().moveTo(old.withPort(0));
+            if (permanent) {
+                abandoned.putIfAbsent(node, Objects.requireNonNull(originals.remove(node)));
+            }
         });
     }
 
@@ -165,10 +171,13 @@ public final class Relocations {
     /** Stops all moved nodes and gives them their original addresses. The caller restarts them. */
     void returnAll() {
         var unused = stopAndReturn(List.copyOf(originals.keySet()));
+        abandoned.keySet().forEach(node -> faults.unregister(Kind.ADDRESS, node));
     }
 
     /** Like {@link #returnAll}, but saves no data, and releases the addresses that were used meanwhile. */
     void reset() {
+        originals.putAll(abandoned);
+        abandoned.clear();
         List<Server> moved = List.copyOf(originals.keySet());
         moved.forEach(node -> launcher.lifecycle().crash(node.managedNode()));
         returnAll();

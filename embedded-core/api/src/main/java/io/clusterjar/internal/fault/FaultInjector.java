@@ -1,5 +1,7 @@
 package io.clusterjar.internal.fault;
 
+import io.clusterjar.internal.simulation.plan.SelectorText;
+import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
@@ -184,12 +186,23 @@ public final class FaultInjector {
             return reassign(fault);
         }
         boolean needsRedis = fault.kind() == Kind.LOADING || fault.type().target() == Target.OPERATION;
+        List<AppInstance> instances = fault.instanceNames().stream()
+                .map(name -> attribute("node", () -> deployment.instances().named(name)))
+                .toList();
         List<Fault> parts = new ArrayList<>();
         try {
-            for (Server node : servers(fault, "node", server -> !needsRedis || server.isRedisNode())) {
+            for (Server node : nodesBesideInstances(fault, server -> !needsRedis || server.isRedisNode())) {
                 Fault part = onNode(node, fault.with("node", node.name()));
                 if (part != null) {
                     parts.add(part);
+                }
+            }
+            for (AppInstance instance : instances) {
+                Fault part = instance.inject(fault.with("node", Selector.client(instance.name())));
+                if (part != null) {
+                    parts.add(part);
+                } else if (!step) {
+                    throw new ClusterjarException(fault + " has no effect: " + instance.describe());
                 }
             }
         } catch (RuntimeException e) {
@@ -197,6 +210,16 @@ public final class FaultInjector {
             throw e;
         }
         return parts.isEmpty() ? null : parts.size() == 1 ? parts.get(0) : CompoundFault.of(fault, parts);
+    }
+
+    private List<Server> nodesBesideInstances(FaultValue fault, Predicate<Server> filter) {
+        if (fault.instanceNames().isEmpty()) {
+            return servers(fault, "node", filter);
+        }
+        List<Selector> nodes = SelectorText.parts(fault.selector("node")).stream()
+                .filter(part -> !(part instanceof Selector.Client))
+                .toList();
+        return nodes.isEmpty() ? List.of() : servers(fault.with("node", SelectorText.union(nodes)), "node", filter);
     }
 
     private @Nullable Fault onNode(Server node, FaultValue fault) {

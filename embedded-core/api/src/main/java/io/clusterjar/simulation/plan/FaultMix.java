@@ -1,5 +1,6 @@
 package io.clusterjar.simulation.plan;
 
+import java.util.List;
 import io.clusterjar.internal.simulation.plan.FaultPlanGenerator;
 import java.time.Duration;
 import java.util.Arrays;
@@ -20,6 +21,8 @@ import java.util.Objects;
  *
  * <p>Faults that stop nodes (crashes, pauses and disk failures) are skipped if they would leave no majority of the
  * nodes or of the initial masters running. Partitions may still remove the quorum temporarily.
+ *
+ * <p>The kinds whose names start with {@code APP_} apply only to a simulation that runs application instances.
  *
  * <p>A plan has at most 100,000 steps, which is eleven days at the standard rate.
  *
@@ -89,7 +92,44 @@ public final class FaultMix implements FaultSource {
         /** Restarts a node at a new address, and later at its original one. Off by default. */
         RELOCATE(0),
         /** Holds a node in {@code LOADING} after a restart or in a full synchronisation. Off by default. */
-        LOADING(0);
+        LOADING(0),
+        /**
+         * Pauses an application instance for 1 s to 2 min, which can outlast the lease of a lock.
+         *
+         * @since 0.2.0
+         */
+        APP_PAUSE(6),
+        /**
+         * Kills an application instance, and restarts it after 1 s to 30 s.
+         *
+         * @since 0.2.0
+         */
+        APP_CRASH(4),
+        /**
+         * Offsets the wall clock of an application instance by up to a minute.
+         *
+         * @since 0.2.0
+         */
+        APP_SKEW(2),
+        /**
+         * Partitions an application instance from some or all servers, or adds latency or loss to its links.
+         *
+         * @since 0.2.0
+         */
+        APP_NETWORK(6),
+        /**
+         * Stalls the replies to an application instance, or closes its connection after a write has executed.
+         *
+         * @since 0.2.0
+         */
+        APP_REPLY(6),
+        /**
+         * Restarts a cluster node at a new address, which it keeps after healing. An application must refresh its
+         * topology to find it. Occurs at most once per plan, and only with application instances and several masters.
+         *
+         * @since 0.2.0
+         */
+        APP_TOPOLOGY(3);
 
         private final int standardWeight;
 
@@ -233,7 +273,7 @@ public final class FaultMix implements FaultSource {
 
     @Override
     public FaultPlan plan(long seed, Topology topology, Duration duration) {
-        return new FaultPlanGenerator(this, seed, topology, duration.toMillis()).generate();
+        return new FaultPlanGenerator(this, seed, topology, List.of(), duration.toMillis()).generate();
     }
 
     @Override

@@ -261,7 +261,7 @@ public sealed interface FaultSpec
      */
     @Deprecated(since = "0.2.0")
     record Crash(Selector nodes, CrashMode mode) implements FaultSpec {
-        /** Validates that the selector contains only nodes. */
+        /** Validates that the selector contains only nodes and application instances. */
         public Crash {
             Objects.requireNonNull(mode, "mode");
             Objects.requireNonNull(nodes, "nodes");
@@ -282,7 +282,7 @@ public sealed interface FaultSpec
      */
     @Deprecated(since = "0.2.0")
     record Pause(Selector nodes) implements FaultSpec {
-        /** Validates that the selector contains only nodes. */
+        /** Validates that the selector contains only nodes and application instances. */
         public Pause {
             Objects.requireNonNull(nodes, "nodes");
             ReleasedRecords.check(ActiveFault.Kind.PAUSE, "node", nodes);

@@ -66,6 +66,10 @@ class FaultMixTest {
     @Test
     void shouldGenerateEveryKindAndOmitOnlyTheLaterKindsFromTheStandardMix() {
         for (FaultMix.Kind kind : FaultMix.Kind.values()) {
+            if (kind.compareTo(FaultMix.Kind.APP_PAUSE) >= 0) { // InstanceFaultsTest generates these
+                assertThat(FaultMix.of(kind).plan(1, SIX, TEN_MINUTES)).isEqualTo(FaultPlan.NONE);
+                continue;
+            }
             assertThat(kind.standardWeight() > 0).as("%s", kind).isEqualTo(kind.compareTo(FaultMix.Kind.REQUESTS) < 0);
             assertThat(FaultMix.of(kind).plan(1, SIX, TEN_MINUTES).steps())
                     .as("%s", kind)

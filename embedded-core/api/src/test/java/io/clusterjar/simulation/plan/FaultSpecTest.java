@@ -50,7 +50,8 @@ class FaultSpecTest {
             crash                               | the target node is missing
             crash node-1 node-2                 | node-2 is unexpected; crash takes 1 target
             crash node-1 powerLoss=yes          | powerLoss=yes must be one of [true, false]
-            pause clients                       | node=clients must be nodes, not clients or rest
+            pause clients                       | node=clients must be nodes, or application instances such as client(app-1); not clients or rest
+            drift client(c) rate=2              | node=client(c) must be nodes, not clients or rest
             isolate node-1 planes=wifi          | planes=wifi must be one of [client, bus, replication]
             request delay=1s error=OOM          | delay cannot be combined with error
             request commands=GET                | an effect is missing; give one of [error, delay,

@@ -130,19 +130,20 @@ public final class FaultTable {
                 new FaultType(kind, Target.NETWORK, "tcpRetries", "Sets when a TCP connection times out.")
                         .with(integer("retries", Range.between(0, MAX_TCP_RETRIES), "The number of retransmissions."));
             case PAUSE ->
-                new FaultType(kind, NODE, "pause", "Pauses a process, like a long garbage collection.")
+                new FaultType(kind, NODE, "pause", "Pauses a process, like a long garbage collection.").orInstances()
                         .with(time("duration", Range.POSITIVE, "The length of the pause. Default: until healed.")
                                 .optional());
             case CRASH ->
-                new FaultType(kind, NODE, "crash", "Kills a process. Healing restarts it.")
-                        .with(Parameter.flag("powerLoss", "Also loses the file data that has not been synced."));
+                new FaultType(kind, NODE, "crash", "Kills a process. Healing restarts it.").orInstances()
+                        .with(Parameter.flag("powerLoss", "Also loses the file data that has not been synced."))
+.check(FaultTable::checkCrash);
             case FAIL_FSYNC -> new FaultType(kind, DISK, "failFsync", "Makes every fsync fail.");
             case FULL_DISK -> new FaultType(kind, DISK, "full", "Makes every write to the disk fail.");
             case SLOW_DISK ->
                 new FaultType(kind, DISK, "slow", "Makes every fsync slow.")
                         .with(time("duration", Range.AT_LEAST_1_MS, "The time of an fsync."));
             case SKEW ->
-                new FaultType(kind, NODE_CLOCK, "skew", "Sets a node's wall clock ahead or back.")
+                new FaultType(kind, NODE_CLOCK, "skew", "Sets a node's wall clock ahead or back.").orInstances()
                         .with(time("offset", Range.ANY, "The offset, such as 5s or -5s."));
             case DRIFT ->
                 new FaultType(kind, NODE_CLOCK, "drift", "Makes a node's clocks run fast or slow.")
@@ -166,8 +167,9 @@ public final class FaultTable {
                                                 Parameter.Type.SELECTOR,
                                                 Range.NODES,
                                                 "Takes the old address.")
-                                        .optional())
-                        .check(it -> it.requireAtMostOne(List.of("oldAddress", "successor")));
+                                        .optional(),
+                                Parameter.flag("permanent", "Keeps the new address when the fault is healed."))
+                        .check(FaultTable::checkAddress);
             case LOADING ->
                 new FaultType(kind, NODE, "holdLoading", "Keeps a node in the LOADING state.")
                         .with(Parameter.choice("cause", LoadCause.values(), "The event that starts the load.")
@@ -236,6 +238,18 @@ public final class FaultTable {
         if (fault.duration("up").isZero() && fault.duration("down").isZero()) {
             throw new FaultArgumentException("up", "up=0s and down=0s must not both be zero");
         }
+    }
+
+    private static void checkCrash(FaultValue fault) {
+        if (fault.isSet("powerLoss") && !fault.instanceNames().isEmpty()) {
+            throw new FaultArgumentException(
+                    "powerLoss", "powerLoss=true applies only to nodes, not to node=" + fault.selector("node"));
+        }
+    }
+
+    private static void checkAddress(FaultValue fault) {
+        fault.requireAtMostOne(List.of("oldAddress", "successor"));
+        fault.requireAtMostOne(List.of("successor", "permanent"));
     }
 
     private static void checkLoading(FaultValue fault) {

@@ -39,6 +39,12 @@ public final class FaultType {
         return this;
     }
 
+    /** Lets the target {@code node} also select application instances. Must be called before {@link #with}. */
+    FaultType orInstances() {
+        parameters = List.of(Target.node(Range.PROCESSES, "The node, or an application instance in a simulation."));
+        return this;
+    }
+
     /** Orders the targets first, then the kind's own options. A request's effect follows its match. */
     private int rank(Parameter parameter) {
         return parameter.isPositional() ? 0 : own.contains(parameter) && target != Target.REQUESTS ? 1 : 2;

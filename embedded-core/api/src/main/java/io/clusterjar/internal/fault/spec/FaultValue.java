@@ -162,6 +162,11 @@ public final class FaultValue {
                 .toList();
     }
 
+    /** Returns the clients whose process this fault acts on, and which therefore must be application instances. */
+    public List<String> instanceNames() {
+        return has("node") ? selector("node").clientNames() : List.of();
+    }
+
     /** Returns the rule that a partition or link fault applies. */
     @SuppressWarnings("exports") // only this module calls it
     public LinkRule.Factory linkRule() {

@@ -25,6 +25,8 @@ record Range(String text, Rule rule, double min, double max) {
             new Range("one line that starts with an upper-case code, such as \"ERR no such thing\"", Rule.ERROR);
     static final Range FIRST_SIDE = new Range("nodes or clients; rest is valid only as the second side", Rule.NOT_REST);
     static final Range NODES = new Range("nodes, not clients or rest", Rule.NODES);
+    static final Range PROCESSES =
+            new Range("nodes, or application instances such as client(app-1); not clients or rest", Rule.PROCESSES);
     static final Range REPLICAS = new Range("replicas", Rule.REPLICAS);
 
     enum Rule {
@@ -34,6 +36,7 @@ record Range(String text, Rule rule, double min, double max) {
         ERROR,
         NOT_REST,
         NODES,
+        PROCESSES,
         REPLICAS
     }
 
@@ -63,6 +66,7 @@ record Range(String text, Rule rule, double min, double max) {
                         || value.toString().matches("[A-Z]+( [^\r\n]*)?");
             case NOT_REST -> value != Selector.rest();
             case NODES -> isNodes((Selector) value);
+            case PROCESSES -> value != Selector.rest() && !SelectorText.parts((Selector) value).contains(Selector.Group.CLIENTS);
             case REPLICAS ->
                 isNodes((Selector) value)
                         && value != Selector.masters()

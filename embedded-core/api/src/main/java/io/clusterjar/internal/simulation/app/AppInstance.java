@@ -1,5 +1,7 @@
 package io.clusterjar.internal.simulation.app;
 
+import java.util.List;
+import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.Fault;
 import io.clusterjar.engine.port.time.Durations;
@@ -61,6 +63,9 @@ public final class AppInstance {
 
     /** Injects a pause, crash or skew whose selector is this instance. Returns null if the state does not allow it. */
     public @Nullable Fault inject(FaultValue fault) {
+        if (detached) {
+            return null;
+        }
         return switch (fault.kind()) {
             case PAUSE -> state == State.RUNNING ? pause(fault) : null;
             case CRASH -> state == State.DOWN ? null : crash(fault);
@@ -71,6 +76,37 @@ public final class AppInstance {
             }
             default -> throw new IllegalArgumentException(fault + " is not a fault of an application instance");
         };
+    }
+
+    /** Pauses the process until {@link #resume} or healing, if it is running. */
+    public void pause() {
+        var unused = inject(FaultValue.ofNode(Kind.PAUSE, Selector.client(name())));
+    }
+
+    /** Resumes the process, if it is paused. */
+    public void resume() {
+        heal(Kind.PAUSE);
+    }
+
+    /** Kills the process until {@link #restart} or healing, unless it is down. */
+    public void kill() {
+        var unused = inject(FaultValue.ofNode(Kind.CRASH, Selector.client(name())));
+    }
+
+    /** Starts a new incarnation now. Kills the current one first, if there is one. */
+    public void restart() {
+        kill();
+        heal(Kind.CRASH);
+        if (state == State.DOWN && !detached) {
+            start();
+        }
+    }
+
+    /** Corrects the clock, and resumes or restarts the process. */
+    public void heal() {
+        heal(Kind.SKEW);
+        heal(Kind.PAUSE);
+        heal(Kind.CRASH);
     }
 
     private Fault pause(FaultValue fault) {
@@ -88,13 +124,13 @@ public final class AppInstance {
 
     private Fault crash(FaultValue fault) {
         forget(Kind.PAUSE);
-        InstanceFault injected = add(fault, this::restart);
+        InstanceFault injected = add(fault, this::start);
         enter(State.DOWN, EventKind.CRASHED, "");
         process.kill();
         return injected;
     }
 
-    private void restart() {
+    private void start() {
         restarts++;
         enter(State.RUNNING, EventKind.STARTED, ViewPorts.endpoint(name()));
         process.start();
@@ -115,9 +151,10 @@ public final class AppInstance {
             forget(Kind.PAUSE);
             lastError = reason;
             enter(State.DOWN, EventKind.FAILED, reason);
+            int restartsAtExit = restarts;
             runtime.after(RESTART_DELAY, () -> {
-                if (!detached) {
-                    restart();
+                if (restarts == restartsAtExit && !detached) {
+                    start();
                 }
             });
         }
@@ -127,6 +164,15 @@ public final class AppInstance {
     public void failed(String message) {
         lastError = message;
         recorder.record(EventKind.VIOLATION, lane, null, message);
+    }
+
+    /** Records that the workload ends the process for good, and stops calling it. */
+    public void stopped() {
+        detach();
+        List.copyOf(faults.keySet()).forEach(this::forget);
+        if (state != State.DOWN) {
+            enter(State.DOWN, EventKind.STOPPED, "");
+        }
     }
 
     /** Stops calling the process, because the run has ended. */
@@ -177,13 +223,10 @@ public final class AppInstance {
         }
     }
 
-    /** Resumes or restarts the process, and corrects its clock. */
-    public void heal() {
-        for (Kind kind : new Kind[] {Kind.SKEW, Kind.PAUSE, Kind.CRASH}) {
-            InstanceFault fault = faults.get(kind);
-            if (fault != null) {
-                fault.close();
-            }
+    private void heal(Kind kind) {
+        InstanceFault fault = faults.get(kind);
+        if (fault != null) {
+            fault.close();
         }
     }
 

@@ -48,17 +48,23 @@ public final class FaultPlanGenerator {
     private final SeededRandom random;
     private final Topology topology;
     private final long durationMs;
+    private final boolean hasInstances;
+    private final InstanceFaults onInstances;
     private final Map<FaultMix.Kind, Integer> weights = new EnumMap<>(FaultMix.Kind.class);
     private final int totalWeight;
     private final List<FaultStep> steps = new ArrayList<>();
     /** The time until which each node is stopped. */
     private final long[] stoppedUntilMs;
 
-    public FaultPlanGenerator(FaultMix mix, long seed, Topology topology, long durationMs) {
+    private boolean movedPermanently;
+
+    public FaultPlanGenerator(FaultMix mix, long seed, Topology topology, List<String> instances, long durationMs) {
         this.mix = mix;
         this.random = new SeededRandom(seed).fork("plan");
         this.topology = topology;
         this.durationMs = durationMs;
+        this.hasInstances = !instances.isEmpty();
+        this.onInstances = new InstanceFaults(random, instances, this::randomMinority);
         mix.weights().forEach((kind, weight) -> {
             if (weight > 0 && isApplicable(kind)) {
                 weights.put(kind, weight);
@@ -106,6 +112,8 @@ public final class FaultPlanGenerator {
             case FAILOVER -> topology.cluster() && topology.replicasPerMaster() > 0;
             case MOVE -> topology.cluster() && topology.masters() > 1;
             case WIPE -> topology.replicasPerMaster() > 0;
+            case APP_PAUSE, APP_CRASH, APP_SKEW, APP_NETWORK, APP_REPLY -> hasInstances;
+            case APP_TOPOLOGY -> hasInstances && topology.cluster() && topology.masters() > 1;
             default -> true;
         };
     }
@@ -160,6 +168,12 @@ public final class FaultPlanGenerator {
                 Duration timeout = Duration.ofMillis(1 + (long) (random.nextDouble() * lengthMs / 2));
                 addStreamFault(atMs, lengthMs, Kind.DROP_IDLE, "timeout", timeout);
             }
+            case APP_PAUSE -> add(atMs, onInstances.lengthMs(), onInstances.onProcess(Kind.PAUSE));
+            case APP_CRASH -> add(atMs, onInstances.downtimeMs(), onInstances.onProcess(Kind.CRASH));
+            case APP_SKEW -> add(atMs, onInstances.lengthMs(), onInstances.skew());
+            case APP_NETWORK -> add(atMs, onInstances.lengthMs(), onInstances.network());
+            case APP_REPLY -> add(atMs, onInstances.lengthMs(), onInstances.lostReply());
+            case APP_TOPOLOGY -> addPermanentMove(atMs);
         }
     }
 
@@ -355,6 +369,14 @@ public final class FaultPlanGenerator {
             addStop(atMs, lengthMs, node -> fault.with("nodes", node));
         } else {
             add(atMs, lengthMs, fault.with("nodes", select(randomServer())));
+        }
+    }
+
+    /** Moves one master per plan, so that the other addresses in an application's configuration stay valid. */
+    private void addPermanentMove(long atMs) {
+        if (!movedPermanently) {
+            movedPermanently = true;
+            add(atMs, 0, FaultValue.ofNode(Kind.ADDRESS, Selector.masterOf(randomKey()), "permanent", true));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.simulation.plan;
 
+import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.simulation.plan.Selector;
@@ -26,6 +27,14 @@ public final class TopologyCheck {
                 .flatMap(selector -> problem(selector, topology).stream())
                 .findFirst()
                 .or(() -> problemOfKind(fault, topology));
+    }
+
+    /** Returns the reason if the fault needs a client's process, but the client is not one of these instances. */
+    public static Optional<String> instanceProblem(FaultValue fault, List<String> instances) {
+        return fault.instanceNames().stream()
+                .filter(name -> !instances.contains(name))
+                .findFirst()
+                .map(name -> AppInstances.notAnInstance(name, instances));
     }
 
     private static Optional<String> problemOfKind(FaultValue fault, Topology topology) {

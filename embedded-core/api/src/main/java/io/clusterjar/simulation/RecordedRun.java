@@ -1,0 +1,43 @@
+package io.clusterjar.simulation;
+
+import io.clusterjar.access.AppWorkload;
+import io.clusterjar.access.Reruns;
+import io.clusterjar.internal.simulation.app.TraceLog;
+import io.clusterjar.simulation.plan.FaultPlan;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run that has ended, and that can be compared with a second run if its workload is an application.
+ *
+ * @param log the events of the application's instances; null for other workloads
+ */
+record RecordedRun(SimulationSettings settings, SeedResult result, @Nullable TraceLog log) {
+    static RecordedRun execute(SimulationSettings settings, long seed, FaultPlan plan) {
+        return execute(SeedRun.start(settings, seed, plan, null));
+    }
+
+    /** Plays a run that has started, and closes it. */
+    static RecordedRun execute(SeedRun run) {
+        SimulationSettings settings = run.settings();
+        try (PreparedRun prepared = new PreparedRun(run)) {
+            TraceLog log = settings.workload instanceof AppWorkload ? Reruns.record(prepared) : null;
+            return new RecordedRun(settings, prepared.play(), log);
+        }
+    }
+
+    /** Runs an application's seed again, and returns the first difference. Does nothing for other workloads. */
+    Optional<String> differenceFromRerun() {
+        if (log == null) {
+            return Optional.empty();
+        }
+        try (PreparedRun second = new PreparedRun(SeedRun.start(settings, result.seed(), result.plan(), null))) {
+            return Reruns.compare(log, result, second, settings.workload);
+        }
+    }
+
+    /** Returns the result to report. If an application's seed has failed, it is run again first. */
+    SeedResult verified() {
+        return result.passed() ? result : Reruns.withDifference(result, differenceFromRerun());
+    }
+}
