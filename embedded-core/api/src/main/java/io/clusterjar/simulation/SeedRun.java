@@ -134,13 +134,10 @@ final class SeedRun implements Run, DeploymentListener {
 
     private void end(AppWorkload application) {
         Handles.deployment(deployment).allInstances().forEach(AppInstance::detach);
-        InvariantViolation first = violation;
         try {
             application.end(this);
         } catch (RuntimeException | Error e) {
-            if (first != null) {
-                first.addSuppressed(e);
-            }
+            Optional.ofNullable(violation).filter(first -> first != e).ifPresent(first -> first.addSuppressed(e));
             handleFailure(e);
         }
     }

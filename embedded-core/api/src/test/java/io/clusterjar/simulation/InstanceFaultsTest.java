@@ -8,6 +8,7 @@ import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.OldAddress;
 import io.clusterjar.access.AppWorkload;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.internal.simulation.app.AppInstance;
@@ -217,7 +218,7 @@ class InstanceFaultsTest {
             int moved = cluster.node(0).port();
             cluster.healAll();
             assertThat(cluster.activeFaults()).isEmpty();
-            cluster.node(0).restartAtNewAddress().close();
+            cluster.node(0).restartAtNewAddress(OldAddress.REFUSED).close();
             assertThat(cluster.node(0).port()).isEqualTo(moved).isNotEqualTo(original);
 
             cluster.reset();

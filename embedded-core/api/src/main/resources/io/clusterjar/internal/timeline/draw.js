@@ -23,6 +23,7 @@ const hsl = (h, s, l, a = 1) => `hsla(${h},${s}%,${l}%,${a})`;
 
 function barColor(m, c, b) {
   if (b.life === 'down') return c.down;
+  if (b.instance) return hsl(268, c.dark ? 28 : 55, c.dark ? 32 : 87);
   const tone = m.epochs.indexOf(b.epoch), step = (tone % 6) * (c.dark ? 3.5 : -3.5);
   if (b.role === 'master') return hsl(224, c.dark ? 58 : 68, (c.dark ? 44 : 62) + step);
   if (b.role === 'replica') return hsl(168, c.dark ? 30 : 34, (c.dark ? 27 : 78) + step);
@@ -191,7 +192,7 @@ class Picture {
   lane(r) {
     const {g, c, m} = this, l = r.lane, y = this.y(r), bar = barHeight(r), yb = y + (r.h - bar) / 2;
     g.strokeStyle = c.line; g.globalAlpha = .5; g.beginPath(); g.moveTo(0, y + r.h - .5); g.lineTo(this.w, y + r.h - .5); g.stroke(); g.globalAlpha = 1;
-    if (l.type !== 'node') return this.client(r, l, y);
+    if (l.type !== 'node' && !l.instance) return this.client(r, l, y);
     for (const b of l.bars) {
       const x0 = this.x(b.t0), x1 = this.x(b.t1); if (this.out(x0, x1)) continue;
       const a = Math.max(x0, -2), z = Math.min(Math.max(x1, x0 + 1), this.w + 2); this.stats.bars++;
@@ -210,6 +211,7 @@ class Picture {
       }
       this.hits.push({x: a, y: yb, w: z - a, h: bar, bar: b, lane: l, t: b.t0, low: true});
     }
+    if (l.instance) return this.client(r, l, y);
     const under = Math.max(2, bar * .12);
     for (const [a, b] of l.ill) { const x0 = this.x(a), x1 = this.x(b); if (!this.out(x0, x1)) { g.fillStyle = c.bad; g.fillRect(x0, yb + bar, Math.max(x1 - x0, 1), under); } }
     for (const [a, b] of l.unlinked) { const x0 = this.x(a), x1 = this.x(b); if (!this.out(x0, x1)) { g.fillStyle = c.warn; for (let x = Math.max(x0, 0); x < Math.min(x1, this.w); x += 6) g.fillRect(x, yb - under, Math.min(3, x1 - x), under); } }
@@ -225,7 +227,7 @@ class Picture {
   }
 
   client(r, l, y) {
-    const {g, c, ui} = this; const hgt = Math.min(r.h * .5, 16), yb = y + (r.h - hgt) / 2; let lastX = -9, lastO = -1;
+    const {g, c, ui} = this; const hgt = l.instance ? Math.min(r.h * .17, 6) : Math.min(r.h * .5, 16), yb = y + (l.instance ? r.h + barHeight(r) : r.h - hgt) / 2; let lastX = -9, lastO = -1;
     for (const e of l.ops) {
       const x0 = this.x(e.began), x1 = Math.max(this.x(e.t), x0 + 2); if (this.out(x0, x1) || !ui.shows(e)) continue;
       if (x1 - lastX < 1 && e.outcome === lastO) continue; lastX = x1; lastO = e.outcome; this.stats.operations++;

@@ -85,6 +85,9 @@ function buildBars(m, l) {
   if (ill >= 0) l.ill.push([ill, m.end]);
   if (un >= 0) l.unlinked.push([un, m.end]);
   l.bars = l.bars.filter(b => b.t1 > b.t0 || b.t0 === m.end);
+  // A client that starts and stops is an application instance.
+  l.instance = l.type === 'client' && l.bars.length > 0;
+  for (const b of l.bars) b.instance = l.instance;
 }
 
 // The lost writes of a client that one node discarded together form a band.
@@ -168,7 +171,7 @@ function buildEpisodes(m) {
 // What may have led to an event: whatever happened before on its lanes, or reached them by a packet of note.
 function causalPast(m, v) {
   const bound = new Map(); const past = new Set([v.i]);
-  if (v.lane) bound.set(v.lane, v.t); else m.lanes.forEach(l => bound.set(l.name, v.t));
+  if (v.lane && !m.byName.get(v.lane)?.instance) bound.set(v.lane, v.t); else m.lanes.forEach(l => bound.set(l.name, v.t));
   m.lanes.forEach(l => l.type === 'client' && bound.set(l.name, v.t)); // what clients were told is what a violation is about
   const reach = (lane, t) => bound.has(lane) && t <= bound.get(lane);
   for (let i = v.i - 1; i >= 0; i--) {

@@ -58,7 +58,7 @@ function headers() {
     } else {
       const l = r.lane; d.className = 'lane' + (l.follower ? ' replica' : '') + (r.h < 22 ? ' tight' : ''); d.dataset.lane = l.name; d.dataset.type = l.type; d.title = [l.name, l.address, l.id].filter(Boolean).join('\n');
       const s = document.createElement('span'); s.className = 'swatch'; s.style.background = l.type === 'node' ? ownerColor(l, c) : c.muted;
-      const b = document.createElement('b'); b.textContent = l.name; const i = document.createElement('small'); i.textContent = l.type === 'node' ? (l.address || '').split(':').pop() : l.type;
+      const b = document.createElement('b'); b.textContent = l.name; const i = document.createElement('small'); i.textContent = l.type === 'node' ? (l.address || '').split(':').pop() : l.instance ? 'instance' : l.type;
       d.append(s, b, i); d.onclick = () => { $('search').value = $('search').value === l.name ? '' : l.name; search(); };
     }
     inner.append(d);
@@ -203,7 +203,7 @@ function tip(h, x, y) {
   else if (h.faults?.length > 1) { h.faults.slice(0, 12).forEach(f => add(faultName(f) + ': ' + f.label)); if (h.faults.length > 12) add('… and ' + (h.faults.length - 12) + ' more'); }
   else if (h.fault) stoppedText(h.fault).split('\n').forEach((l, i) => add(i ? l : faultName(h.fault) + ': ' + l + ', ' + span(h.fault.t1 - h.fault.t)));
   else if (h.slots) { const [a, b, n, k] = h.slots; add('slots ' + a + '–' + b + ': ' + (k === 0 ? 'no owner' : k === 1 ? n : h.lanes.join(' and ') + ' both claim them')); add(clock(h.t) + ' to ' + clock(h.t1)); }
-  else if (h.bar) { add(h.lane.name + ': ' + (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role') + (h.bar.follows ? ' of ' + h.bar.follows : '') + ', epoch ' + h.bar.epoch); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
+  else if (h.bar) { add(h.lane.name + ': ' + (h.lane.instance ? (h.bar.life === 'up' ? 'running' : h.bar.life) : (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role') + (h.bar.follows ? ' of ' + h.bar.follows : '') + ', epoch ' + h.bar.epoch)); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
   else add(h.text);
   t.hidden = false; const w = t.offsetWidth, hh = t.offsetHeight; t.style.left = Math.max(4, x + 14 + w > picture.w ? x - w - 12 : x + 14) + 'px'; t.style.top = Math.max(4, y + 14 + hh > picture.h ? y - hh - 10 : y + 14) + 'px';
 }
