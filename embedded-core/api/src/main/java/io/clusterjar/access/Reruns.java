@@ -1,6 +1,5 @@
 package io.clusterjar.access;
 
-import java.lang.invoke.VarHandle;
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.simulation.app.TraceComparison;
@@ -12,6 +11,7 @@ import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.Workload;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.invoke.VarHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -62,7 +62,8 @@ public final class Reruns {
             long startNs = startNs(prepared);
             runtime(prepared)
                     .trace()
-                    .observe(event -> out.write(event.describe(startNs) + " #" + Long.toHexString(event.hash()) + "\n"));
+                    .observe(
+                            event -> out.write(event.describe(startNs) + " #" + Long.toHexString(event.hash()) + "\n"));
             SeedResult result = prepared.play(workloadOf(prepared));
             if (out.checkError()) {
                 throw new IOException("Cannot write the trace to " + file);

@@ -1,10 +1,10 @@
 package io.clusterjar.simulation;
 
-import java.util.regex.Pattern;
 import io.clusterjar.access.AppWorkload;
 import io.clusterjar.check.InvariantViolation;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The signature of a failure. All workload exceptions share one invariant name, so they are distinguished by type and
@@ -32,7 +32,8 @@ record FailureSignature(String invariant, Optional<String> thrown, Optional<Stri
                         : topLevelClass(frame.getClassName()).equals(workloadClass))
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber())
                 .findFirst();
-        return new FailureSignature(violation.invariant(), Optional.of(cause.getClass().getName()), location);
+        return new FailureSignature(
+                violation.invariant(), Optional.of(cause.getClass().getName()), location);
     }
 
     /** Returns true for the outermost frame of a run. The frames below it belong to the caller. */

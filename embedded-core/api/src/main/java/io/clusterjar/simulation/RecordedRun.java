@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param log the events of the application's instances; null for other workloads
  */
-record RecordedRun(SimulationSettings settings, SeedResult result, @Nullable TraceLog log) {
+record RecordedRun(
+        SimulationSettings settings,
+        SeedResult result,
+        @Nullable TraceLog log) {
     static RecordedRun execute(SimulationSettings settings, long seed, FaultPlan plan) {
         return execute(SeedRun.start(settings, seed, plan, null));
     }

@@ -1,7 +1,5 @@
 package io.clusterjar.simulation;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.clusterjar.access.AppWorkload;
 import io.clusterjar.access.Reruns;
 import io.clusterjar.engine.port.time.Durations;
@@ -12,8 +10,10 @@ import io.clusterjar.simulation.plan.FaultStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shrinks a failure. Removes faults by delta debugging, then reduces durations, gaps, nodes, load and jitter. A

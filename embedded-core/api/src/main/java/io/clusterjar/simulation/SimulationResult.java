@@ -104,7 +104,9 @@ public final class SimulationResult {
         StringBuilder out = new StringBuilder(runs() + " runs, " + failures().size() + " failed\n");
         long unstable = failures().stream().filter(Reruns::isNondeterministic).count();
         if (unstable > 0) {
-            out.append("failing seeds that ran differently when repeated: ").append(unstable).append('\n');
+            out.append("failing seeds that ran differently when repeated: ")
+                    .append(unstable)
+                    .append('\n');
         }
         if (!missed.isEmpty()) {
             out.append("probes never reached: ").append(missed).append('\n');

@@ -1,15 +1,15 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.simulation.plan.FaultMix;
-import io.clusterjar.internal.simulation.plan.FaultPlanGenerator;
-import io.clusterjar.internal.simulation.plan.TopologyCheck;
-import io.clusterjar.internal.fault.spec.FaultValue;
-import io.clusterjar.access.AppWorkload;
 import io.clusterjar.DeploymentSpec;
+import io.clusterjar.access.AppWorkload;
 import io.clusterjar.check.Invariant;
 import io.clusterjar.engine.util.TextHash;
 import io.clusterjar.internal.fault.spec.FaultTable;
+import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.fault.spec.Target;
+import io.clusterjar.internal.simulation.plan.FaultPlanGenerator;
+import io.clusterjar.internal.simulation.plan.TopologyCheck;
+import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -80,9 +80,10 @@ final class SimulationSettings implements Cloneable {
     /** Rejects the steps that pause, crash or skew a client that is not an application instance. */
     void checkInstances(FaultPlan plan) {
         for (FaultStep step : plan.steps()) {
-            TopologyCheck.instanceProblem(FaultValue.of(step.fault()), instanceNames()).ifPresent(reason -> {
-                throw new IllegalArgumentException("step=" + step + ": " + reason);
-            });
+            TopologyCheck.instanceProblem(FaultValue.of(step.fault()), instanceNames())
+                    .ifPresent(reason -> {
+                        throw new IllegalArgumentException("step=" + step + ": " + reason);
+                    });
         }
     }
 

@@ -29,8 +29,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InstanceFaultsTest {
-    private static final Simulation STANDALONE = Simulation.of(EmbeddedRedis.builder()).duration(ofSeconds(20));
-    private static final Simulation CLUSTER = Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1));
+    private static final Simulation STANDALONE =
+            Simulation.of(EmbeddedRedis.builder()).duration(ofSeconds(20));
+    private static final Simulation CLUSTER =
+            Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1));
 
     private static AppInstance first(Run run) {
         return AppWorkload.instancesOf(run).named("app-1");
@@ -84,7 +86,8 @@ class InstanceFaultsTest {
         STANDALONE.workload(app).run().assertPassed();
 
         assertThat(app.calls)
-                .containsExactly("6000 app-1 start", "11000 app-1 start", "12000 app-1 kill", "20000 app-1 start", "stop");
+                .containsExactly(
+                        "6000 app-1 start", "11000 app-1 start", "12000 app-1 kill", "20000 app-1 start", "stop");
     }
 
     @ParameterizedTest
@@ -170,7 +173,9 @@ class InstanceFaultsTest {
                 "partition all client.*oneWay=true",
                 "request .*client=app-.*drop=before-reply",
                 "address master.*permanent=true")) {
-            assertThat(steps).as(pattern).anyMatch(step -> step.fault().toString().matches(pattern));
+            assertThat(steps)
+                    .as(pattern)
+                    .anyMatch(step -> step.fault().toString().matches(pattern));
         }
     }
 
@@ -184,8 +189,8 @@ class InstanceFaultsTest {
 
     @Test
     void shouldGenerateThePlansOfOtherWorkloadsWhenTheInstanceKindsAreOff() {
-        FaultMix off = FaultMix.parse(
-                "standard app-pause=0 app-crash=0 app-skew=0 app-network=0 app-reply=0 app-topology=0");
+        FaultMix off =
+                FaultMix.parse("standard app-pause=0 app-crash=0 app-skew=0 app-network=0 app-reply=0 app-topology=0");
         List<FaultStep> expected = new ArrayList<>();
         for (long seed = 1; seed <= 200; seed++) {
             expected.addAll(FaultMix.standard()

@@ -36,7 +36,8 @@ class RerunTest {
     private static FakeApp failing(Supplier<String> request) {
         return new FakeApp(run -> run.schedule(ofSeconds(3), () -> {
             byte[] bytes = request.get().getBytes(UTF_8);
-            VirtualTimeRuntime.of(Handles.deployment(run.deployment()).launcher().runtime())
+            VirtualTimeRuntime.of(
+                            Handles.deployment(run.deployment()).launcher().runtime())
                     .trace()
                     .bytes("app-1", "worker", "writes", bytes, 0, bytes.length);
             run.fail("charges", "charged twice");
@@ -91,7 +92,8 @@ class RerunTest {
     @ParameterizedTest
     @CsvSource({"0", "2", "3"})
     void shouldRefuseToShrinkWhenRunsDifferFromSomeRunOn(int stableRuns) {
-        Simulation simulation = SIMULATION.workload(failing(() -> "GET " + Math.max(stableRuns, leaked.incrementAndGet())));
+        Simulation simulation =
+                SIMULATION.workload(failing(() -> "GET " + Math.max(stableRuns, leaked.incrementAndGet())));
         SeedResult failure = simulation.runSeed(1);
 
         assertThatThrownBy(() -> simulation.shrink(failure))

@@ -1,6 +1,5 @@
 package io.clusterjar.internal.chaos;
 
-import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.ClusterjarException;
@@ -10,6 +9,7 @@ import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.NodeFaults;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.plan.SelectorText;
 import io.clusterjar.internal.simulation.plan.TopologyCheck;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -112,7 +112,9 @@ public final class ChaosController {
                     .map(missing -> missing + " does not exist; the deployment has " + names)
                     .or(() -> TopologyCheck.instanceProblem(
                             fault,
-                            deployment.allInstances().stream().map(AppInstance::name).toList()))
+                            deployment.allInstances().stream()
+                                    .map(AppInstance::name)
+                                    .toList()))
                     .or(() -> TopologyCheck.problem(
                             mapNodes(fault, node -> Selector.nodes(names.indexOf(node.toString()))), largest));
             if (problem.isPresent()) {

@@ -1,8 +1,8 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.Fault;
 import io.clusterjar.internal.fault.spec.Target;
+import io.clusterjar.internal.simulation.app.AppInstance;
 import java.time.Duration;
 import java.util.List;
 

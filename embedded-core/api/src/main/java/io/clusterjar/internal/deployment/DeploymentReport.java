@@ -1,6 +1,5 @@
 package io.clusterjar.internal.deployment;
 
-import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.ActiveFault;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.ProcessExit;
@@ -9,6 +8,7 @@ import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.report.ClockOffsets;
+import io.clusterjar.internal.simulation.app.AppInstance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -46,7 +46,12 @@ public final class DeploymentReport {
                         .append('\n'));
         out.append(sentinels.isEmpty() ? "" : "sentinels:\n").append(sentinels);
         if (!deployment.allInstances().isEmpty()) {
-            appendSection(out, "instances", deployment.allInstances().stream().map(AppInstance::describe).toList());
+            appendSection(
+                    out,
+                    "instances",
+                    deployment.allInstances().stream()
+                            .map(AppInstance::describe)
+                            .toList());
         }
         out.append("time: ").append(deployment.clock().now());
         ClockOffsets.describe(deployment.launcher()).ifPresent(offsets -> out.append(" (" + offsets + ")"));

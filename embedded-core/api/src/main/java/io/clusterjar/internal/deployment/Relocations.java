@@ -1,6 +1,5 @@
 package io.clusterjar.internal.deployment;
 
-import java.util.Objects;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Restarts nodes at other addresses, and returns them to their original ones. No peer is updated: peers learn an
@@ -50,7 +50,8 @@ public final class Relocations {
 
     /** Restarts a node on a free port. After a permanent move, only a reset returns it to its original address. */
     public Fault move(Server node, OldAddress oldAddress, boolean permanent) {
-        FaultValue value = FaultValue.ofNode(Kind.ADDRESS, node.name(), "oldAddress", oldAddress, "permanent", permanent);
+        FaultValue value =
+                FaultValue.ofNode(Kind.ADDRESS, node.name(), "oldAddress", oldAddress, "permanent", permanent);
         return relocate(List.of(node), value, () -> {
             Address old = leave(node, oldAddress == OldAddress.SILENT);
             node.managedNode().addresses().moveTo(old.withPort(0));

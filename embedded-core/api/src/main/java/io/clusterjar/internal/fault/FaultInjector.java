@@ -1,7 +1,5 @@
 package io.clusterjar.internal.fault;
 
-import io.clusterjar.internal.simulation.plan.SelectorText;
-import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.Fault;
@@ -11,6 +9,8 @@ import io.clusterjar.internal.fault.spec.FaultArgumentException;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.process.SourceAddresses;
+import io.clusterjar.internal.simulation.app.AppInstance;
+import io.clusterjar.internal.simulation.plan.SelectorText;
 import io.clusterjar.simulation.plan.Selector;
 import java.util.ArrayList;
 import java.util.List;

@@ -41,6 +41,7 @@ public final class FaultRegistry {
                     ? names(links.from())
                     : value.selectors().stream()
                             .flatMap(nodes -> Targets.named(nodes).stream())
+                            .map(Targets::publicName)
                             .toList();
         }
 

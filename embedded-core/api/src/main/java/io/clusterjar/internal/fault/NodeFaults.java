@@ -32,7 +32,8 @@ public final class NodeFaults {
                 fault.has("successor")
                         ? FaultInjector.attribute(
                                 "successor", () -> nodes.relocations().move(node, successor(node, fault)))
-                        : nodes.relocations().move(node, fault.get("oldAddress", OldAddress.class), fault.isSet("permanent"));
+                        : nodes.relocations()
+                                .move(node, fault.get("oldAddress", OldAddress.class), fault.isSet("permanent"));
             case LOADING -> nodes.loadingHolds().hold(node, fault.get("cause", LoadCause.class));
             case FAIL_FSYNC -> disk(node, fault, "failing fsync", on -> machines.failFsync(machine, on));
             case FULL_DISK -> disk(node, fault, "full disk", on -> machines.fillDisk(machine, on));

@@ -1,11 +1,11 @@
 package io.clusterjar.simulation.plan;
 
-import java.util.List;
 import io.clusterjar.internal.simulation.plan.FaultPlanGenerator;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

@@ -130,20 +130,23 @@ public final class FaultTable {
                 new FaultType(kind, Target.NETWORK, "tcpRetries", "Sets when a TCP connection times out.")
                         .with(integer("retries", Range.between(0, MAX_TCP_RETRIES), "The number of retransmissions."));
             case PAUSE ->
-                new FaultType(kind, NODE, "pause", "Pauses a process, like a long garbage collection.").orInstances()
+                new FaultType(kind, NODE, "pause", "Pauses a process, like a long garbage collection.")
+                        .orInstances()
                         .with(time("duration", Range.POSITIVE, "The length of the pause. Default: until healed.")
                                 .optional());
             case CRASH ->
-                new FaultType(kind, NODE, "crash", "Kills a process. Healing restarts it.").orInstances()
+                new FaultType(kind, NODE, "crash", "Kills a process. Healing restarts it.")
+                        .orInstances()
                         .with(Parameter.flag("powerLoss", "Also loses the file data that has not been synced."))
-.check(FaultTable::checkCrash);
+                        .check(FaultTable::checkCrash);
             case FAIL_FSYNC -> new FaultType(kind, DISK, "failFsync", "Makes every fsync fail.");
             case FULL_DISK -> new FaultType(kind, DISK, "full", "Makes every write to the disk fail.");
             case SLOW_DISK ->
                 new FaultType(kind, DISK, "slow", "Makes every fsync slow.")
                         .with(time("duration", Range.AT_LEAST_1_MS, "The time of an fsync."));
             case SKEW ->
-                new FaultType(kind, NODE_CLOCK, "skew", "Sets a node's wall clock ahead or back.").orInstances()
+                new FaultType(kind, NODE_CLOCK, "skew", "Sets a node's wall clock ahead or back.")
+                        .orInstances()
                         .with(time("offset", Range.ANY, "The offset, such as 5s or -5s."));
             case DRIFT ->
                 new FaultType(kind, NODE_CLOCK, "drift", "Makes a node's clocks run fast or slow.")

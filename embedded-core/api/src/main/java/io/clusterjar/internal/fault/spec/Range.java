@@ -66,7 +66,9 @@ record Range(String text, Rule rule, double min, double max) {
                         || value.toString().matches("[A-Z]+( [^\r\n]*)?");
             case NOT_REST -> value != Selector.rest();
             case NODES -> isNodes((Selector) value);
-            case PROCESSES -> value != Selector.rest() && !SelectorText.parts((Selector) value).contains(Selector.Group.CLIENTS);
+            case PROCESSES ->
+                value != Selector.rest()
+                        && !SelectorText.parts((Selector) value).contains(Selector.Group.CLIENTS);
             case REPLICAS ->
                 isNodes((Selector) value)
                         && value != Selector.masters()

@@ -1,7 +1,5 @@
 package io.clusterjar.internal.simulation.app;
 
-import java.util.List;
-import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.Fault;
 import io.clusterjar.engine.port.time.Durations;
@@ -12,8 +10,10 @@ import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.VirtualTimeRuntime;
+import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

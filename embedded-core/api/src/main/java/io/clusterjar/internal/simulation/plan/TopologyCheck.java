@@ -1,8 +1,8 @@
 package io.clusterjar.internal.simulation.plan;
 
-import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.simulation.plan.Topology;
 import java.util.List;
