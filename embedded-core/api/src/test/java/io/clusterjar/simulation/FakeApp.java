@@ -28,7 +28,8 @@ final class FakeApp implements AppWorkload {
     public void start(Run run) {
         started++;
         calls.clear();
-        instanceNames().forEach(name -> AppWorkload.instancesOf(run).register(name, new Process(run, name, calls)));
+        instanceNames()
+                .forEach(name -> AppWorkload.instancesOf(run).register(name, new LoggingProcess(run, name, calls)));
         body.start(run);
     }
 
@@ -42,7 +43,7 @@ final class FakeApp implements AppWorkload {
         ended++;
     }
 
-    private record Process(Run run, String name, List<String> calls) implements AppProcess {
+    private record LoggingProcess(Run run, String name, List<String> calls) implements AppProcess {
         private void log(String call) {
             calls.add(run.nowMs() + " " + name + " " + call);
         }
