@@ -38,7 +38,7 @@ public final class VirtualConnection {
         boolean awaitChange(long untilNs) throws IOException;
 
         /** Called before the connection attempt. May throw to prevent it. */
-        default void beforeConnect(InetSocketAddress target) {}
+        default void beforeConnect(InetSocketAddress target) throws IOException {}
 
         /** Called for each write, before the bytes are sent. May throw to prevent that. */
         default void beforeWrite(byte[] bytes, int offset, int length) {}

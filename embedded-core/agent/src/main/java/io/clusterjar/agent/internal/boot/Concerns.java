@@ -3,6 +3,7 @@ package io.clusterjar.agent.internal.boot;
 import io.clusterjar.agent.internal.loader.Outside;
 import io.clusterjar.agent.internal.loader.ProcessExit;
 import io.clusterjar.agent.internal.loader.SystemProperties;
+import io.clusterjar.agent.internal.net.NetworkRules;
 import io.clusterjar.agent.internal.rewrite.Rules;
 
 /** The list of everything that registers rules. Class visitors run in this order. */
@@ -21,6 +22,7 @@ final class Concerns {
         // Time
 
         // Network
+        NetworkRules.register(rules);
 
         // System properties, exit and static initializers
         SystemProperties.register(rules);

@@ -1,0 +1,98 @@
+package io.clusterjar.agent.internal.net;
+
+import io.clusterjar.ServerNode;
+import io.clusterjar.access.Handles;
+import io.clusterjar.agent.internal.process.SimProcess;
+import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.internal.deployment.Server;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hooks that hide the machine's resolver and interfaces from simulated threads. A process runs on a host that has the
+ * process' name and only a loopback interface. It can resolve that name, {@code localhost}, and the names that the
+ * nodes are configured to announce.
+ */
+public final class HostHooks {
+    private static final String LOCALHOST = "localhost";
+    private static final List<String> ANNOUNCED_NAMES =
+            List.of("cluster-announce-hostname", "cluster-announce-ip", "replica-announce-ip");
+    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
+
+    /** What the JDK parses or rejects without a lookup: an IPv4 literal, anything with a colon, and no name. */
+    private static final Pattern LITERAL = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET + "|.*:.*|");
+
+    private HostHooks() {}
+
+    public static boolean isSimulated() {
+        return Task.current() != null;
+    }
+
+    /** Like {@link #isSimulated}, but includes the static initializers of libraries. */
+    public static boolean hidesResolver() {
+        return Task.running() != null;
+    }
+
+    public static boolean needsLookup(@Nullable String host) {
+        return Task.running() != null && host != null && !LITERAL.matcher(host).matches();
+    }
+
+    public static InetAddress[] lookUp(String host) throws UnknownHostException {
+        Task task = Objects.requireNonNull(Task.running());
+        SimProcess process = task.process();
+        if (host.equalsIgnoreCase(LOCALHOST) || host.equalsIgnoreCase(process.name())) {
+            return new InetAddress[] {loopback(host)};
+        }
+        for (ServerNode node : process.scheduler().run().deployment().servers()) {
+            if (announces(Handles.server(node), host)) {
+                byte[] address = InetAddress.getByName(node.host()).getAddress();
+                return new InetAddress[] {InetAddress.getByAddress(host, address)};
+            }
+        }
+        throw NetworkGuards.outsideHost(task, host);
+    }
+
+    private static boolean announces(Server server, String host) {
+        return server.isRedisNode()
+                && ANNOUNCED_NAMES.stream()
+                        .map(server.managedNode()::initialParameter)
+                        .anyMatch(host::equalsIgnoreCase);
+    }
+
+    public static InetAddress localHost() throws UnknownHostException {
+        Task task = Task.current(); // null in a library's static initializer, whose result all processes share
+        return loopback(task == null ? LOCALHOST : task.process().name());
+    }
+
+    public static String reverseLookUp(InetAddress address) {
+        return address.isLoopbackAddress() ? LOCALHOST : address.getHostAddress();
+    }
+
+    public static Stream<NetworkInterface> interfaceStream() throws SocketException, UnknownHostException {
+        return Stream.ofNullable(NetworkInterface.getByInetAddress(loopback(LOCALHOST)));
+    }
+
+    public static Enumeration<NetworkInterface> interfaces() throws SocketException, UnknownHostException {
+        return Collections.enumeration(interfaceStream().toList());
+    }
+
+    public static @Nullable NetworkInterface interfaceByName(String name) throws SocketException, UnknownHostException {
+        return interfaceStream()
+                .filter(candidate -> name.equals(candidate.getName()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static InetAddress loopback(String name) throws UnknownHostException {
+        return InetAddress.getByAddress(name, new byte[] {127, 0, 0, 1});
+    }
+}

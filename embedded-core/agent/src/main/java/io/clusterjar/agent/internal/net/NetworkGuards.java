@@ -1,0 +1,101 @@
+package io.clusterjar.agent.internal.net;
+
+import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.engine.port.net.Address;
+import java.net.InetSocketAddress;
+
+/**
+ * Hooks that fail the run before a simulated thread communicates with anything outside the simulation. The failure is
+ * recorded first, so catching the error does not hide it. The guards also cover the static initializers of libraries,
+ * which may only start child processes, as some do to identify the platform.
+ */
+public final class NetworkGuards {
+    private NetworkGuards() {}
+
+    /** Guards every operation that would connect or write to an operating system socket. */
+    public static void onRealSocket() {
+        Task task = Task.running();
+        if (task != null) {
+            throw realSocket(task);
+        }
+    }
+
+    public static void onListen() {
+        forbid("opened a listening socket. Nothing can connect to a simulated application."
+                + " Disable its server, and call its classes directly from the test");
+    }
+
+    public static void onDatagram() {
+        forbid("opened a datagram socket. A simulation has no UDP."
+                + " Disable the component that uses it, such as a metrics reporter, in this test");
+    }
+
+    public static void onAsynchronousChannel() {
+        forbid("opened an asynchronous socket channel, whose threads the simulation cannot control."
+                + " Use SocketChannel or Socket, or replace the client with an in-memory fake in this test");
+    }
+
+    public static void onPipe() {
+        forbid("opened an operating system pipe, which a simulated selector cannot wait for."
+                + " Use a BlockingQueue or Selector.wakeup()");
+    }
+
+    public static void onHttpRequest(Object client, Object request) {
+        if (Task.running() != null) {
+            forbid("sent the HTTP request " + request + ", whose server is outside the simulation."
+                    + " Replace the HTTP client with an in-memory fake in this test");
+        }
+    }
+
+    public static void onPing() {
+        forbid("called InetAddress.isReachable, which sends real packets. Send a Redis PING instead");
+    }
+
+    public static void onChildProcess(ProcessBuilder builder) {
+        if (Task.current() != null && !builder.command().isEmpty()) {
+            forbid("started the child process " + builder.command().get(0) + ", which is outside the simulation."
+                    + " Replace the code that starts it with a fake in this test");
+        }
+    }
+
+    public static void onNativeTransport() {
+        forbid("selected a native Netty transport (epoll, kqueue or io_uring), which bypasses the simulated network."
+                + " Configure the NIO transport, or leave the choice to the client");
+    }
+
+    private static void forbid(String reason) {
+        Task task = Task.running();
+        if (task != null) {
+            throw task.fail(reason);
+        }
+    }
+
+    static Error outsideConnection(Task task, InetSocketAddress target) {
+        String address = new Address(target.getHostString(), target.getPort()).toBracketedString();
+        return task.fail("connected to " + address + ", which is outside the simulation." + remedy(task));
+    }
+
+    static Error outsideHost(Task task, String host) {
+        return task.fail("resolved the host name " + host + ", which is outside the simulation." + remedy(task));
+    }
+
+    private static String remedy(Task task) {
+        return " If it is Redis, use the simulated addresses "
+                + task.process().scheduler().run().deployment().addresses()
+                + ". If it is a database or another service, replace its client with an in-memory fake in this test";
+    }
+
+    static Error realSocket(Task task) {
+        return task.fail("used a real socket, which was opened outside the simulation or goes through a proxy."
+                + " Create Redis clients inside the application, and replace other clients with in-memory fakes");
+    }
+
+    static Error unixSocket(Task task) {
+        return task.fail("opened a Unix domain socket. A simulation has only TCP. Connect to a host and port");
+    }
+
+    static Error tls(Task task) {
+        return task.fail("started a TLS handshake. Simulated nodes accept only plain connections, even if the"
+                + " deployment enables TLS. Disable TLS in the client for this test");
+    }
+}

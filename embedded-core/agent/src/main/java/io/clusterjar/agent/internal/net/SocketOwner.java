@@ -1,0 +1,132 @@
+package io.clusterjar.agent.internal.net;
+
+import io.clusterjar.agent.internal.process.SimProcess;
+import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.runtime.simthread.VirtualConnection;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.nio.channels.Channel;
+import java.nio.channels.ClosedByInterruptException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Ties one connection to its process: blocks and wakes threads, checks the destination and traces the writes. */
+final class SocketOwner implements VirtualConnection.Owner {
+    /** The first bytes of a TLS handshake record. No Redis command starts with them. */
+    private static final byte TLS_HANDSHAKE = 0x16;
+
+    private static final byte TLS_MAJOR_VERSION = 3;
+
+    private final SimProcess process;
+    private final VirtualConnection connection;
+    private final @Nullable Channel channel;
+    private final Runnable listener;
+    private final List<Task> waiters = new ArrayList<>();
+    private boolean written;
+
+    /** Creates the owner of a plain socket, whose waits an interrupt does not end. */
+    SocketOwner(SimProcess process) {
+        this(process, null, () -> {});
+    }
+
+    /**
+     * Creates an owner.
+     *
+     * @param channel the channel that an interrupt of a waiting thread closes
+     * @param listener called after every change of the connection
+     */
+    SocketOwner(SimProcess process, @Nullable Channel channel, Runnable listener) {
+        this.process = process;
+        this.channel = channel;
+        this.listener = listener;
+        this.connection = new VirtualConnection(process.client(), this);
+    }
+
+    /** Returns the calling task, which must be a simulated thread. */
+    static Task caller() {
+        Task task = Task.current();
+        if (task == null) {
+            throw new IllegalStateException("Thread " + Thread.currentThread().getName()
+                    + " is outside the simulation and cannot use a simulated socket or selector");
+        }
+        return task;
+    }
+
+    VirtualConnection connection() {
+        return connection;
+    }
+
+    @Override
+    public void onChange() {
+        if (connection.isClosed()) {
+            ProcessSockets.of(process).remove(connection);
+        }
+        waiters.forEach(Task::wake);
+        waiters.clear();
+        listener.run();
+    }
+
+    @Override
+    public boolean awaitChange(long untilNs) throws IOException {
+        Task task = caller();
+        boolean interrupted = false;
+        waiters.add(task);
+        try {
+            while (waiters.contains(task)) {
+                if (process.scheduler().nowNs() >= untilNs) {
+                    return false;
+                }
+                closeIfInterrupted();
+                interrupted |= Thread.interrupted();
+                task.block(untilNs);
+                closeIfInterrupted();
+            }
+            return true;
+        } finally {
+            waiters.remove(task);
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Closes the channel, if there is one, as any blocking operation of an interrupted thread does. */
+    void closeIfInterrupted() throws IOException {
+        if (channel != null && Thread.currentThread().isInterrupted()) {
+            channel.close();
+            throw new ClosedByInterruptException();
+        }
+    }
+
+    @Override
+    public void beforeConnect(InetSocketAddress target) throws SocketException {
+        Task task = caller();
+        if (!process.isAlive()) {
+            throw new SocketException("Socket closed");
+        }
+        Address address = new Address(target.getAddress().getHostAddress(), target.getPort());
+        // A cluster reports port 0 for a node whose address it has lost. That connection is refused.
+        if (address.port() != 0 && !process.client().isSimulated(address)) {
+            throw NetworkGuards.outsideConnection(task, target);
+        }
+        ProcessSockets.of(process).add(connection);
+        process.scheduler().runtime().trace().event(process.name(), threadName(), "connects to port", address.port());
+    }
+
+    @Override
+    public void beforeWrite(byte[] bytes, int offset, int length) {
+        Task task = caller();
+        if (!written && length >= 2 && bytes[offset] == TLS_HANDSHAKE && bytes[offset + 1] == TLS_MAJOR_VERSION) {
+            throw NetworkGuards.tls(task);
+        }
+        written |= length > 0;
+        process.scheduler().runtime().trace().bytes(process.name(), threadName(), "writes", bytes, offset, length);
+    }
+
+    private static String threadName() {
+        return Thread.currentThread().getName();
+    }
+}
