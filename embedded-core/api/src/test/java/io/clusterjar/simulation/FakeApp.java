@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A workload with two instances that only log the calls that they get. */
-final class FakeApp implements AppWorkload {
+public final class FakeApp implements AppWorkload {
     /** The calls of the latest run, such as {@code 5000 app-1 pause}. */
     final List<String> calls = new ArrayList<>();
 
@@ -15,7 +15,7 @@ final class FakeApp implements AppWorkload {
     int ended;
     private final Workload body;
 
-    FakeApp(Workload body) {
+    public FakeApp(Workload body) {
         this.body = body;
     }
 

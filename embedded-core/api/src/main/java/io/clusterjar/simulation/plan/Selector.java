@@ -81,7 +81,10 @@ public sealed interface Selector {
         return new Sentinels(Arrays.stream(indices).sorted().boxed().toList());
     }
 
-    /** Selects {@code run.client(name)}, or any client that connects through {@code cluster.clientView(name)}. */
+    /**
+     * Selects {@code run.client(name)}, an application instance of a simulation, or any client that connects through
+     * {@code cluster.clientView(name)}. Of these, only an instance can be paused, crashed or skewed.
+     */
     static Selector client(String name) {
         return new Client(name);
     }

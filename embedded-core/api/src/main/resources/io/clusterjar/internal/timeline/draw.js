@@ -202,7 +202,7 @@ class Picture {
         if (b.life === 'paused') this.hatch(a, yb, z - a, bar, c.warn, 8, true);
       }
       if (z - a > 64 && r.h >= 15) {
-        const label = b.life === 'down' ? 'down' : (b.life === 'paused' ? 'paused · ' : '') + (b.role || (l.bars.some(o => o.role) ? 'starting' : 'running')) + (b.epoch ? ' · epoch ' + b.epoch : '');
+        const label = b.life === 'down' || l.instance && b.life === 'paused' ? b.life : (b.life === 'paused' ? 'paused · ' : '') + (b.role || (l.bars.some(o => o.role) ? 'starting' : 'running')) + (b.epoch ? ' · epoch ' + b.epoch : '');
         g.font = (bar > 16 ? 11 : 9) + 'px system-ui, sans-serif';
         for (const text of [label, label.replace(/ · epoch.*/, '')]) {
           const w = g.measureText(text).width, x = this.labelStart(l, Math.max(a, 0) + 13, Math.min(z, this.w) - 4, w);
