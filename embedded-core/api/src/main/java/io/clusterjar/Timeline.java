@@ -165,7 +165,7 @@ public final class Timeline {
      *       {@code t} at which the recording was read. {@code forgotten} counts the events dropped from full buffers;
      *       the last state of every node is always kept.
      *   <li>{@code lane}: {@code type} is {@code node}, {@code client} or {@code outside} (unnamed clients and servers
-     *       outside the deployment).
+     *       outside the deployment). A {@code client} lane with {@code started} events is an application instance.
      *   <li>{@code fault}: a network fault, still active if {@code ended} is absent. {@code from} and {@code to} list
      *       the affected endpoints; {@code fromAllBut} and {@code toAllBut} list the excluded ones. {@code bothWays}
      *       includes the reverse direction. {@code stopped} counts blocked segments and packets, and {@code links}
