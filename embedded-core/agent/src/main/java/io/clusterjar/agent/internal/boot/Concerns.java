@@ -1,10 +1,12 @@
 package io.clusterjar.agent.internal.boot;
 
+import io.clusterjar.agent.internal.entropy.EntropyRules;
 import io.clusterjar.agent.internal.loader.Outside;
 import io.clusterjar.agent.internal.loader.ProcessExit;
 import io.clusterjar.agent.internal.loader.SystemProperties;
 import io.clusterjar.agent.internal.net.NetworkRules;
 import io.clusterjar.agent.internal.rewrite.Rules;
+import io.clusterjar.agent.internal.statics.StaticsVisitor;
 
 /** The list of everything that registers rules. Class visitors run in this order. */
 final class Concerns {
@@ -14,12 +16,14 @@ final class Concerns {
         Rules rules = new Rules();
 
         // Static fields
-
-        // Randomness and identity hashes
+        StaticsVisitor.register(rules);
 
         // Threads and monitors
 
         // Time
+
+        // Randomness and identity hashes
+        EntropyRules.register(rules);
 
         // Network
         NetworkRules.register(rules);

@@ -24,8 +24,8 @@ final class JdkClasses {
 
     JdkClasses() {
         for (Module module : ModuleLayer.boot().modules()) {
-            ClassLoader loader = module.getClassLoader();
-            if (loader == null || loader.equals(ClassLoader.getPlatformClassLoader())) {
+            // The system class loader defines some of the JDK's modules, such as jdk.random in JDK 17.
+            if (Files.exists(image.getPath("/modules", module.getName()))) {
                 module.getPackages().forEach(name -> moduleByPackage.put(name.replace('.', '/'), module.getName()));
             }
         }

@@ -1,6 +1,7 @@
 package io.clusterjar.agent.internal.loader;
 
 import io.clusterjar.agent.internal.boot.SetupCheck;
+import io.clusterjar.agent.internal.entropy.OrderHooks;
 import java.security.SecureClassLoader;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,7 +60,10 @@ public final class ApplicationLoader extends SecureClassLoader {
             definePackageOnce(name.substring(0, dot), manifest);
         }
         byte[] bytes = definition.bytes();
-        return defineClass(name, bytes, 0, bytes.length, definition.root().codeSource());
+        Class<?> type =
+                defineClass(name, bytes, 0, bytes.length, definition.root().codeSource());
+        OrderHooks.beforeHash(type); // before the JDK links a call site that names the class
+        return type;
     }
 
     private synchronized void definePackageOnce(String name, Manifest manifest) {

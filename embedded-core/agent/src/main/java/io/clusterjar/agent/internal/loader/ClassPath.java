@@ -43,11 +43,14 @@ final class ClassPath {
     record Definition(byte[] bytes, Root root) {}
 
     private final ClassLoader source;
+    private final List<String> applicationPrefixes;
     private final Rewriter rewriter;
     private final Map<String, Root> roots = new ConcurrentHashMap<>();
     private final Map<String, Definition> definitions = new ConcurrentHashMap<>();
 
-    ClassPath(ClassLoader source, Rules rules) {
+    ClassPath(ClassLoader source, Rules rules, List<String> applicationPackages) {
+        this.applicationPrefixes =
+                applicationPackages.stream().map(ClassPath::prefixOf).toList();
         this.source = source;
         this.rewriter = new Rewriter(rules, new Hierarchy(this::read));
     }
@@ -76,6 +79,14 @@ final class ClassPath {
         return definition;
     }
 
+    private static String prefixOf(String packageName) {
+        if (!packageName.matches("\\p{javaJavaIdentifierPart}+(\\.\\p{javaJavaIdentifierPart}+)*")) {
+            throw new IllegalArgumentException(
+                    "package=" + packageName + " must be a name such as com.acme, which includes its subpackages");
+        }
+        return packageName.replace('.', '/') + "/";
+    }
+
     private static boolean isShared(String name, URL url) {
         if (url.getProtocol().equals("jrt") || startsWithAny(name, SHARED)) {
             return true;
@@ -101,7 +112,7 @@ final class ClassPath {
         return url == null ? null : read(name, url);
     }
 
-    private static ClassFile read(String name, URL url) {
+    private ClassFile read(String name, URL url) {
         try (InputStream in = url.openStream()) {
             return new ClassFile(in.readAllBytes(), origin(name, url));
         } catch (IOException e) {
@@ -109,7 +120,7 @@ final class ClassPath {
         }
     }
 
-    private static Origin origin(String name, URL url) {
+    private Origin origin(String name, URL url) {
         if (url.getProtocol().equals("jrt")) {
             return Origin.JDK;
         }
@@ -117,7 +128,9 @@ final class ClassPath {
             return Origin.SHARED;
         }
         boolean inDirectory = url.getProtocol().equals("file") && !startsWithAny(name, RELOADED_PRODUCT);
-        return inDirectory || name.startsWith(SAMPLES) ? Origin.APPLICATION : Origin.LIBRARY;
+        return inDirectory || name.startsWith(SAMPLES) || startsWithAny(name, applicationPrefixes)
+                ? Origin.APPLICATION
+                : Origin.LIBRARY;
     }
 
     private Root root(String name, URL url) throws IOException {

@@ -4,6 +4,7 @@ import io.clusterjar.agent.internal.boot.Agent;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * Keeps application class loaders between runs, so that their classes stay loaded and compiled. A run leases one
@@ -20,11 +21,16 @@ public final class LoaderPool implements AutoCloseable {
      * @throws IllegalStateException if the JVM was started without the agent, or the JDK is not supported
      */
     public LoaderPool(ClassLoader source) {
-        this(source, Agent.install());
+        this(source, List.of());
+    }
+
+    /** Creates a pool in which the classes of these packages count as the application's own, even in a jar. */
+    public LoaderPool(ClassLoader source, List<String> applicationPackages) {
+        this.classPath = new ClassPath(source, Agent.install(), applicationPackages);
     }
 
     LoaderPool(ClassLoader source, Rules rules) {
-        this.classPath = new ClassPath(source, rules);
+        this.classPath = new ClassPath(source, rules, List.of());
     }
 
     /** Returns the idle loader that was used last, or a new one. */

@@ -1,5 +1,6 @@
 package io.clusterjar.agent.internal.process;
 
+import io.clusterjar.agent.internal.entropy.ObjectHeaders;
 import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.runtime.simthread.VirtualClient;
 import java.util.ArrayList;
@@ -97,7 +98,8 @@ public final class SimProcess {
 
     /** Makes an unstarted thread a thread of this process. It really starts when the scheduler first picks it. */
     public Task adopt(Thread thread) {
-        Task task = new Task(this, thread, ++startedThreads);
+        ObjectHeaders.assignHash(thread, ++startedThreads);
+        Task task = new Task(this, thread, startedThreads);
         tasks.add(task);
         scheduler.add(task);
         if (!alive) {

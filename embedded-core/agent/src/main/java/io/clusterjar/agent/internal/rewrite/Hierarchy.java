@@ -29,6 +29,11 @@ public final class Hierarchy {
         return info.orElse(null);
     }
 
+    /** Reads the file of a class again. */
+    public @Nullable ClassFile read(String name) {
+        return files.apply(name);
+    }
+
     /** Returns true if a class is, extends or implements another. */
     public boolean isSubtype(@Nullable String name, String ancestor) {
         if (ancestor.equals(name) || ancestor.equals("java/lang/Object")) {

@@ -8,6 +8,6 @@ public enum Origin {
     SHARED,
     /** A jar on the class path. */
     LIBRARY,
-    /** A directory on the class path: the application's own classes and its tests. */
+    /** A directory on the class path, or a selected package: the application's own classes and its tests. */
     APPLICATION
 }

@@ -1,0 +1,76 @@
+package io.clusterjar.agent.internal.entropy;
+
+import io.clusterjar.agent.internal.rewrite.Rules;
+import java.util.Random;
+
+/** The rules for random numbers, identity hashes and process IDs. */
+public final class EntropyRules {
+
+    /** The JDK classes that hash the application's objects. */
+    private static final String[] HASHING_JDK_CLASSES = {
+        "java/lang/Enum",
+        "java/lang/Thread",
+        "java/util/AbstractList",
+        "java/util/AbstractMap",
+        "java/util/AbstractSet",
+        "java/util/ArrayList",
+        "java/util/Arrays",
+        "java/util/HashMap",
+        "java/util/Hashtable",
+        "java/util/IdentityHashMap",
+        "java/util/ImmutableCollections",
+        "java/util/KeyValueHolder",
+        "java/util/Objects",
+        "java/util/WeakHashMap",
+        "java/util/concurrent/ConcurrentHashMap"
+    };
+
+    private EntropyRules() {}
+
+    /** Adds the rules. Their visitor must follow the one that turns synchronized methods into blocks. */
+    public static void register(Rules rules) {
+        ObjectHeaders.verify();
+        linkHooks();
+        EntropyVisitor.Hooks hooks = EntropyVisitor.Hooks.register(rules);
+        Rules.VisitorFactory visitor = (next, context) -> new EntropyVisitor(next, context, hooks);
+        rules.visitApplication(visitor);
+        rules.visitJdk(visitor, HASHING_JDK_CLASSES);
+        registerGenerators(rules);
+        registerHost(rules);
+    }
+
+    /** Loads what the hooks need, because the class loader will call them once the JDK is patched. */
+    private static void linkHooks() {
+        OrderHooks.beforeHash(new Object());
+        OrderHooks.beforeHash(EntropyRules.class);
+        OrderHooks.beforeShare(new Random(), 0);
+    }
+
+    private static void registerGenerators(Rules rules) {
+        Class<?> hooks = RandomHooks.class;
+        rules.onReturn("java/util/Random.<init>()V", hooks, "markUnseeded");
+        rules.onEntry("java/util/Random.setSeed(J)V", hooks, "markSeeded");
+        rules.onEntry("java/util/Random.nextGaussian()D", hooks, "beforeGaussian");
+        rules.replaceIf("java/util/Random.next(I)I", hooks, "usesProcessStream", "nextBits");
+        rules.replaceIf("java/util/concurrent/ThreadLocalRandom.nextSeed()J", hooks, "isSimulated", "nextLong");
+        rules.redirect("java/util/concurrent/atomic/AtomicLong.getAndAdd(J)J", hooks, "nextDefaultSeed")
+                .onlyInJdk("java/util/SplittableRandom", "jdk/random/*", "jdk/internal/random/*");
+        rules.skipIf("java/security/SecureRandom.nextBytes([B)V", hooks, "fillSecurely");
+        rules.skipIf(
+                "java/security/SecureRandom.nextBytes([BLjava/security/SecureRandomParameters;)V",
+                hooks,
+                "fillSecurely");
+        rules.replaceIf("java/security/SecureRandom.generateSeed(I)[B", hooks, "isSimulated", "generateSeed");
+        // The generators behind these methods may be older than the patch.
+        rules.redirect("java/lang/Math.random()D", hooks, "mathRandom");
+        rules.redirect("java/lang/StrictMath.random()D", hooks, "mathRandom");
+        rules.redirect("java/util/Collections.shuffle(Ljava/util/List;)V", hooks, "shuffle");
+    }
+
+    private static void registerHost(Rules rules) {
+        Class<?> hooks = HostHooks.class;
+        rules.redirect("java/lang/ProcessHandle.pid()J", hooks, "pid");
+        rules.redirect("java/lang/management/RuntimeMXBean.getPid()J", hooks, "pid");
+        rules.redirect("java/lang/management/RuntimeMXBean.getName()Ljava/lang/String;", hooks, "runtimeName");
+    }
+}

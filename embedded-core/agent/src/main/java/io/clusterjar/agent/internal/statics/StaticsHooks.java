@@ -1,0 +1,137 @@
+package io.clusterjar.agent.internal.statics;
+
+import io.clusterjar.agent.internal.process.Task;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The methods that code rewritten by {@link StaticsVisitor} calls. Class names are internal names. */
+public final class StaticsHooks {
+
+    /** A class that each process initializes, and its values for code that runs outside any process. */
+    private record SelectedClass(MethodHandle initializer, StaticValues outside) {}
+
+    /** The classes that one process has used. Only the thread that has control of the simulation uses it. */
+    private static final class ProcessStatics {
+        final Map<String, StaticValues> byClass = new HashMap<>();
+    }
+
+    private static final ClassValue<Optional<SelectedClass>> SELECTED = new ClassValue<>() {
+        @Override
+        protected Optional<SelectedClass> computeValue(Class<?> type) {
+            return findInitializer(type)
+                    .map(initializer -> new SelectedClass(initializer, new StaticValues(type.getName(), initializer)));
+        }
+    };
+
+    private StaticsHooks() {}
+
+    public static void initialize(Class<?> caller, String className) {
+        valuesOf(caller, className);
+    }
+
+    public static @Nullable Object get(Class<?> caller, String className, String field) {
+        return valuesOf(caller, className).get(field);
+    }
+
+    public static void put(@Nullable Object value, Class<?> caller, String className, String field) {
+        valuesOf(caller, className).put(field, value);
+    }
+
+    public static void afterForName(Class<?> type) {
+        if (SELECTED.get(type).isPresent()) {
+            valuesOf(type);
+        }
+    }
+
+    /** Replaces the result of {@link Field#get}, or of a getter for a primitive type if {@code widen} is set. */
+    public static @Nullable Object afterGet(
+            Field field, @Nullable Object target, @Nullable Object result, boolean widen) {
+        StaticValues values = valuesOf(field);
+        if (values == null) {
+            return result;
+        }
+        Object value = values.get(field.getName());
+        return widen && result != null
+                ? convert(
+                        value, MethodType.methodType(result.getClass()).unwrap().returnType())
+                : value;
+    }
+
+    /** Returns the value that {@link Field#set} writes to the declared field, which must not retain an object. */
+    public static @Nullable Object beforeSet(@Nullable Object value, Field field, @Nullable Object target) {
+        StaticValues values = valuesOf(field);
+        if (values == null || Modifier.isFinal(field.getModifiers())) {
+            return value;
+        }
+        values.put(field.getName(), convert(value, field.getType()));
+        return field.getType().isPrimitive() ? value : null;
+    }
+
+    /** Checks and widens a value as reflection does. */
+    private static @Nullable Object convert(@Nullable Object value, Class<?> type) {
+        Object cell = Array.newInstance(type, 1);
+        Array.set(cell, 0, value);
+        return Array.get(cell, 0);
+    }
+
+    private static @Nullable StaticValues valuesOf(Field field) {
+        Class<?> type = field.getDeclaringClass();
+        if (!Modifier.isStatic(field.getModifiers()) || SELECTED.get(type).isEmpty()) {
+            return null;
+        }
+        StaticValues values = valuesOf(type);
+        return values.has(field.getName()) ? values : null;
+    }
+
+    private static StaticValues valuesOf(Class<?> type) {
+        return valuesOf(type, type.getName().replace('.', '/'));
+    }
+
+    private static StaticValues valuesOf(Class<?> caller, String className) {
+        Task task = Task.current();
+        if (task == null) {
+            return find(caller, className).outside().initialize();
+        }
+        Map<String, StaticValues> byClass =
+                task.process().attachment(ProcessStatics.class, process -> new ProcessStatics()).byClass;
+        StaticValues values = byClass.get(className);
+        if (values == null) {
+            values = new StaticValues(
+                    className.replace('/', '.'), find(caller, className).initializer());
+            byClass.put(className, values);
+        }
+        return values.initialize();
+    }
+
+    private static SelectedClass find(Class<?> caller, String className) {
+        try {
+            return SELECTED.get(Class.forName(className.replace('/', '.'), false, caller.getClassLoader()))
+                    .orElseThrow(() -> new LinkageError(className + " was loaded without per-process static fields"));
+        } catch (ClassNotFoundException e) {
+            throw (Error) new NoClassDefFoundError(className).initCause(e);
+        }
+    }
+
+    private static Optional<MethodHandle> findInitializer(Class<?> type) {
+        if (type.getModule().isNamed() || type.isArray()) {
+            return Optional.empty();
+        }
+        try {
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
+            MethodHandle found = lookup.findStatic(type, StaticsVisitor.INITIALIZER, MethodType.methodType(void.class));
+            return Optional.of(found)
+                    .filter(method -> lookup.revealDirect(method).getDeclaringClass() == type);
+        } catch (NoSuchMethodException | IllegalAccessException notSelected) {
+            // The lookup also finds the method of a selected superclass. It denies access unless that is a nestmate.
+            return Optional.empty();
+        }
+    }
+}
