@@ -9,12 +9,9 @@ import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.Workload;
-import java.io.IOException;
-import java.io.PrintWriter;
 import java.lang.invoke.VarHandle;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs a seed of an {@link AppWorkload} twice, and finds the first difference between the runs. */
 public final class Reruns {
@@ -55,20 +52,14 @@ public final class Reruns {
         }
     }
 
-    /** Runs a seed once, and writes each event with the trace hash after it to a file, for comparing two JVMs. */
-    public static SeedResult dump(Simulation simulation, long seed, Path file) throws IOException {
-        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file));
-                PreparedRun prepared = simulation.prepare(seed)) {
+    /** Runs a seed once, and passes on a line for each event with the trace hash after it, for comparing two JVMs. */
+    public static SeedResult dump(Simulation simulation, long seed, Consumer<String> lines) {
+        try (PreparedRun prepared = simulation.prepare(seed)) {
             long startNs = startNs(prepared);
             runtime(prepared)
                     .trace()
-                    .observe(
-                            event -> out.write(event.describe(startNs) + " #" + Long.toHexString(event.hash()) + "\n"));
-            SeedResult result = prepared.play(workloadOf(prepared));
-            if (out.checkError()) {
-                throw new IOException("Cannot write the trace to " + file);
-            }
-            return result;
+                    .observe(event -> lines.accept(event.describe(startNs) + " #" + Long.toHexString(event.hash())));
+            return prepared.play(workloadOf(prepared));
         }
     }
 

@@ -14,14 +14,12 @@ import io.clusterjar.runtime.RunTrace;
 import io.clusterjar.runtime.TraceEvent;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.simulation.plan.FaultPlan;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -102,13 +100,14 @@ class RerunTest {
     }
 
     @Test
-    void shouldCompareAndDumpRunsWhenAsked(@TempDir Path directory) throws IOException {
+    void shouldCompareAndDumpRunsWhenAsked() {
         Simulation stable = SIMULATION.workload(failing(() -> "GET a"));
         Simulation unstable = SIMULATION.workload(failing(() -> "GET " + leaked.incrementAndGet()));
+        List<String> lines = new ArrayList<>();
 
-        Reruns.dump(stable, 1, directory.resolve("trace.txt"));
+        Reruns.dump(stable, 1, lines::add);
 
-        assertThat(Files.readAllLines(directory.resolve("trace.txt")))
+        assertThat(lines)
                 .last()
                 .asString()
                 .matches("3.000000000s app-1 \\[worker] writes 5 bytes \"GET a\" #[0-9a-f]+");
