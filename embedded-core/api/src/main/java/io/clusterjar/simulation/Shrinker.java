@@ -214,7 +214,10 @@ final class Shrinker {
 
     private void shrinkCluster() {
         repeat(it -> it.spec.replicas() > 0, it -> it.resize(it.spec.masters(), it.spec.replicas() - 1));
-        repeat(it -> it.spec.masters() > 1, it -> it.resize(it.spec.masters() - 1, it.spec.replicas()));
+        // If the only master moves permanently, no client can find it. That would be a different failure.
+        boolean moves = best.plan.steps().stream()
+                .anyMatch(step -> FaultValue.of(step.fault()).isSet("permanent"));
+        repeat(it -> it.spec.masters() > (moves ? 2 : 1), it -> it.resize(it.spec.masters() - 1, it.spec.replicas()));
     }
 
     private void reduceLoad() {

@@ -216,6 +216,21 @@ class InstanceFaultsTest {
     }
 
     @Test
+    void shouldKeepASecondMasterWhenAPermanentMoveIsShrunk() {
+        Simulation simulation = CLUSTER.duration(ofSeconds(1))
+                .faults(FaultPlan.parse("@0s+0s address node-1 permanent=true"))
+                .workload(new FakeApp(run -> {
+                    int port = run.cluster().node(0).port();
+                    run.schedule(
+                            Duration.ofMillis(10),
+                            () -> assertThat(run.cluster().node(0).port()).isEqualTo(port));
+                }));
+
+        assertThat(simulation.shrink(simulation.runSeed(1)).after().replayLine())
+                .contains("size=2x0:");
+    }
+
+    @Test
     void shouldReturnToTheOriginalAddressOnlyAtAResetWhenAMoveIsPermanent() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).startStepped(1)) {
             int original = cluster.node(0).port();
