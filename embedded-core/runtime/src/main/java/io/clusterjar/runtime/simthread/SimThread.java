@@ -17,7 +17,6 @@ public abstract class SimThread {
     private static final List<String> LIBRARY_PREFIXES = List.of(
             "java.",
             "jdk.",
-            "io.clusterjar.agent.internal.",
             "io.clusterjar.internal.",
             "io.clusterjar.simulation.SeedRun",
             "io.clusterjar.simulation.client.");
@@ -63,7 +62,7 @@ public abstract class SimThread {
     }
 
     /** Returns the topmost stack frame of user code. */
-    public final String location() {
+    public String location() {
         for (StackTraceElement frame : thread().getStackTrace()) {
             String type = frame.getClassName();
             if (LIBRARY_PREFIXES.stream().noneMatch(type::startsWith) && !INTERNAL_CLASSES.contains(type)) {

@@ -7,6 +7,8 @@ import io.clusterjar.agent.internal.loader.SystemProperties;
 import io.clusterjar.agent.internal.net.NetworkRules;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import io.clusterjar.agent.internal.statics.StaticsVisitor;
+import io.clusterjar.agent.internal.thread.ThreadRules;
+import io.clusterjar.agent.internal.time.TimeHooks;
 
 /** The list of everything that registers rules. Class visitors run in this order. */
 final class Concerns {
@@ -19,8 +21,10 @@ final class Concerns {
         StaticsVisitor.register(rules);
 
         // Threads and monitors
+        ThreadRules.register(rules);
 
         // Time
+        TimeHooks.register(rules);
 
         // Randomness and identity hashes
         EntropyRules.register(rules);

@@ -67,7 +67,7 @@ final class Handoff {
     }
 
     private static boolean forgetIfExited(Task task) {
-        boolean exited = task.isDone() && !JdkThreads.isAlive(task.thread());
+        boolean exited = task.isDone() && !task.thread().isAlive();
         if (exited) {
             TaskLookup.remove(task);
         }
@@ -82,7 +82,7 @@ final class Handoff {
         boolean interrupted = false;
         long polledNs = System.nanoTime();
         while (running != null) {
-            JdkThreads.park(POLL_NS);
+            JdkThreads.park(false, POLL_NS);
             interrupted |= Thread.interrupted();
             Task task = running;
             if (task != null && System.nanoTime() - polledNs >= POLL_NS) {
@@ -111,17 +111,27 @@ final class Handoff {
             Task.Resumption resumption = next.prepareToRun();
             running = next;
             switch (resumption) {
-                case START -> JdkThreads.start(next.thread());
+                case START -> start(next);
                 case UNPARK -> JdkThreads.unpark(next.thread());
                 case INTERRUPT -> JdkThreads.interrupt(next.thread());
             }
         }
     }
 
+    private void start(Task task) {
+        try {
+            JdkThreads.start(task.thread());
+        } catch (OutOfMemoryError e) {
+            task.abandon();
+            scheduler.fail(new SimThreadStuckException(task.describe("could not start: " + e.getMessage())));
+            passTo(null);
+        }
+    }
+
     /** Blocks the calling task until it has control again. */
     void awaitTurn(Task task) {
         while (running != task) {
-            JdkThreads.park(0);
+            JdkThreads.park(false, 0);
         }
     }
 

@@ -1,38 +1,129 @@
 package io.clusterjar.agent.internal.process;
 
-import java.util.concurrent.locks.LockSupport;
+import static java.lang.invoke.MethodType.methodType;
+
+import io.clusterjar.agent.internal.boot.JdkAccess;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import org.jspecify.annotations.Nullable;
 
-/** Operations on real threads. */
-final class JdkThreads {
+/** Operations on real threads that bypass both the agent's hooks and the overrides of a subclass. Thread-safe. */
+public final class JdkThreads {
+    private static final MethodHandle START;
+    private static final MethodHandle WAKE_INTERRUPTED;
+    private static final MethodHandle PARK;
+    private static final MethodHandle UNPARK;
+    private static final MethodHandle EXECUTE;
+    private static final VarHandle INTERRUPTED;
+    private static final VarHandle ID;
+    private static final VarHandle OWNER;
+
+    static {
+        try {
+            MethodHandles.Lookup thread = JdkAccess.lookupIn(Thread.class);
+            START = thread.findSpecial(Thread.class, "start", methodType(void.class), Thread.class);
+            WAKE_INTERRUPTED = thread.findVirtual(Thread.class, "interrupt0", methodType(void.class));
+            INTERRUPTED = thread.findVarHandle(Thread.class, "interrupted", boolean.class);
+            ID = thread.findVarHandle(Thread.class, "tid", long.class);
+            OWNER = JdkAccess.lookupIn(AbstractOwnableSynchronizer.class)
+                    .findVarHandle(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread", Thread.class);
+            EXECUTE = JdkAccess.lookupIn(ForkJoinTask.class)
+                    .unreflect(ForkJoinTask.class.getDeclaredMethod("doExec"))
+                    .asType(methodType(void.class, ForkJoinTask.class));
+            Class<?> type = Class.forName("jdk.internal.misc.Unsafe");
+            MethodHandles.Lookup misc = JdkAccess.lookupIn(type);
+            Object unsafe = misc.findStaticVarHandle(type, "theUnsafe", type).get();
+            PARK = misc.bind(unsafe, "park", methodType(void.class, boolean.class, long.class));
+            UNPARK = misc.bind(unsafe, "unpark", methodType(void.class, Object.class));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot access the JDK's threads", e);
+        }
+    }
+
     private JdkThreads() {}
 
+    /** Links the calls that hooks make, because linking inside a hook could call that hook again. */
+    public static void link() {
+        Thread self = Thread.currentThread();
+        id(self);
+        unpark(self);
+        park(false, 1);
+        Task.current();
+        Task.of(self);
+    }
+
     static void start(Thread thread) {
-        thread.start();
+        try {
+            START.invokeExact(thread);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
     }
 
-    static boolean isAlive(Thread thread) {
-        return thread.isAlive();
+    /** Parks the calling thread until an epoch millisecond, or for nanoseconds. Zero nanoseconds mean no timeout. */
+    public static void park(boolean absolute, long time) {
+        try {
+            PARK.invokeExact(absolute, time);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
     }
 
-    /** Parks the calling thread. Zero means no timeout. */
-    static void park(long timeoutNs) {
-        LockSupport.parkNanos(timeoutNs == 0 ? Long.MAX_VALUE : timeoutNs);
-    }
-
-    static void unpark(Thread thread) {
-        LockSupport.unpark(thread);
+    public static void unpark(Object thread) {
+        try {
+            UNPARK.invokeExact(thread);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
     }
 
     static void interrupt(Thread thread) {
-        thread.interrupt();
+        setInterrupted(thread);
+        try {
+            WAKE_INTERRUPTED.invokeExact(thread);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
     }
 
+    /** Sets the interrupt status of a thread that is not waiting. */
     static void setInterrupted(Thread thread) {
-        thread.interrupt();
+        INTERRUPTED.setVolatile(thread, true);
     }
 
-    static @Nullable Thread owner(@Nullable Object blocker) {
-        return null;
+    /** Runs a task as a pool's worker does. Unlike {@code invoke}, it does not wait for a pending completion. */
+    public static void execute(ForkJoinTask<?> work) {
+        try {
+            EXECUTE.invokeExact(work);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    /** Returns the real thread ID. */
+    static long id(Thread thread) {
+        return (long) ID.get(thread);
+    }
+
+    /** Returns the owner of the lock that a thread parks on, or null if the blocker has none. */
+    public static @Nullable Thread owner(@Nullable Object blocker) {
+        return blocker instanceof AbstractOwnableSynchronizer lock ? (Thread) OWNER.getVolatile(lock) : null;
+    }
+
+    /** Returns true if the blocker belongs to a reentrant lock without an exclusive owner. */
+    static boolean isFreeLock(@Nullable Object blocker) {
+        return blocker instanceof AbstractOwnableSynchronizer
+                && blocker.getClass().getName().startsWith("java.util.concurrent.locks.Reentrant")
+                && owner(blocker) == null;
+    }
+
+    private static RuntimeException unchecked(Throwable thrown) {
+        if (thrown instanceof Error error) {
+            throw error;
+        }
+        return thrown instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(thrown);
     }
 }

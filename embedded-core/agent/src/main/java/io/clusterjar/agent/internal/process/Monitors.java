@@ -54,13 +54,23 @@ public final class Monitors {
         throw new InterruptedException();
     }
 
-    /** Wakes the oldest task that waits on the monitor, or all of them. */
-    public void signal(Object monitor, boolean all) {
-        for (int i = 0; i < waiters.size(); i++) {
-            if (waiters.get(i).notifyIfWaitingOn(monitor) && !all) {
-                return;
+    /** Wakes the oldest task that waits on the monitor, or all of them. Returns false if none waits. */
+    public boolean signal(Object monitor, boolean all) {
+        boolean found = false;
+        for (int i = 0; i < waiters.size() && (all || !found); i++) {
+            found |= waiters.get(i).notifyIfWaitingOn(monitor);
+        }
+        return found;
+    }
+
+    /** Returns a task of any run that waits on the monitor. Any thread that holds the monitor may call this method. */
+    public static @Nullable Task findWaiter(Object monitor) {
+        for (Task task : TaskLookup.all()) {
+            if (task.wantedMonitor() == monitor && task.isBlocked()) {
+                return task;
             }
         }
+        return null;
     }
 
     /** Returns the suspended task that holds the monitor, if any. */

@@ -1,6 +1,7 @@
 package io.clusterjar.agent.internal.process;
 
 import io.clusterjar.runtime.simthread.SimThread;
+import java.util.Objects;
 
 /** Formats stacks for failure messages. */
 public final class Stacks {
@@ -8,22 +9,52 @@ public final class Stacks {
 
     private Stacks() {}
 
-    /** Returns one line per frame, each after a line break. Omits the frames of the scheduler and of the stack dump. */
+    /** Returns one line per frame, each after a line break. Omits the frames of hooks and of the scheduler. */
     public static String of(Thread thread) {
         StackTraceElement[] frames = thread.getStackTrace();
-        int first = 0;
-        for (int i = 0; i < frames.length; i++) {
-            String type = frames[i].getClassName();
-            if (type.startsWith("io.clusterjar.agent.internal.")) {
-                first = i + 1;
-            } else if (!type.startsWith("java.") && !type.startsWith("jdk.")) {
-                break;
-            }
+        int top = 0;
+        while (top < frames.length && !isApplication(frames[top])) {
+            top++;
+        }
+        top = top == frames.length ? 0 : top;
+        while (top > 0 && !isAgent(frames[top - 1])) {
+            top--;
         }
         StringBuilder out = new StringBuilder();
-        for (int i = first; i < Math.min(frames.length, first + MAX_FRAMES); i++) {
-            out.append("\n    at ").append(SimThread.text(frames[i]));
+        int count = 0;
+        for (int i = top; i < frames.length && count < MAX_FRAMES; i++) {
+            if (!isAgent(frames[i])) {
+                out.append("\n    at ").append(SimThread.text(frames[i]));
+                count++;
+            }
         }
         return out.toString();
+    }
+
+    /** Returns the topmost frame outside the JDK and the agent. */
+    static String location(Thread thread) {
+        for (StackTraceElement frame : thread.getStackTrace()) {
+            if (isApplication(frame)
+                    && !frame.getClassName().startsWith("io.clusterjar.runtime.")
+                    && !frame.getClassName().startsWith("io.clusterjar.simulation.")) {
+                return SimThread.text(frame);
+            }
+        }
+        return "its entry point";
+    }
+
+    private static boolean isApplication(StackTraceElement frame) {
+        String type = frame.getClassName();
+        return !type.startsWith("java.") && !type.startsWith("jdk.") && !type.startsWith("sun.") && !isAgent(frame);
+    }
+
+    /** Returns true for a frame of the agent, or of the JVM's adapters for lambdas and method handles. */
+    private static boolean isAgent(StackTraceElement frame) {
+        String type = frame.getClassName();
+        ClassLoader loader = Stacks.class.getClassLoader();
+        return type.equals("java.lang.ClusterjarBridge")
+                || type.contains("/")
+                || (type.startsWith("io.clusterjar.agent.internal.")
+                        && Objects.equals(frame.getClassLoaderName(), loader.getName()));
     }
 }

@@ -64,6 +64,8 @@ public final class Task extends SimThread {
     private boolean started;
     private boolean killed;
     private boolean permit;
+    private boolean retriedLock;
+    private volatile boolean expectsForeignUnpark;
     /** The interrupt status while suspended. The real status would end the real wait. */
     private boolean interruptPending;
 
@@ -150,9 +152,22 @@ public final class Task extends SimThread {
         return state == State.ABANDONED;
     }
 
-    /** Returns true if this thread has control. Any thread may call this method. */
-    public boolean isRunning() {
-        return state == State.RUNNING;
+    boolean isBlocked() {
+        return state == State.BLOCKED;
+    }
+
+    /** Returns true if this thread is parked in virtual time. Any thread may call this method. */
+    public boolean isParked() {
+        return isBlocked() && wait == Wait.PARK;
+    }
+
+    /** Records that this thread parks in real time, after which a late unpark by a foreign thread is normal. */
+    public void expectForeignUnpark() {
+        expectsForeignUnpark = true;
+    }
+
+    public boolean expectsForeignUnpark() {
+        return expectsForeignUnpark;
     }
 
     /** Returns true if the calling thread has control of this task's run. Any thread may call this method. */
@@ -219,7 +234,9 @@ public final class Task extends SimThread {
 
     /** Implements {@code LockSupport.park}. */
     public void awaitPermit(@Nullable Object blocker, long untilNs) {
-        if (!permit) {
+        // A thread outside the simulation may have just released this lock. A spurious return makes the caller retry.
+        retriedLock = !retriedLock && !permit && JdkThreads.isFreeLock(blocker);
+        if (!permit && !retriedLock) {
             block(Wait.PARK, blocker, untilNs);
         }
         permit = false;
@@ -395,9 +412,8 @@ public final class Task extends SimThread {
         try {
             body.run();
         } catch (Throwable e) {
-            if (task != null && !task.killed) {
-                task.failure = e;
-                task.scheduler.fail(e);
+            if (task != null) {
+                task.failWith(e);
             }
         } finally {
             exitCurrent();
@@ -447,19 +463,47 @@ public final class Task extends SimThread {
         }
     }
 
+    /** Throws {@link KilledError} if the watchdog took control from the calling thread. */
+    public static void throwIfAbandoned() {
+        Task task = of(Thread.currentThread());
+        if (task != null && task.isAbandoned()) {
+            throw new KilledError();
+        }
+    }
+
+    /** Fails the run with an uncaught exception of this thread, unless it is unwinding. */
+    public void failWith(Throwable uncaught) {
+        if (!killed) {
+            failure = uncaught;
+            outsideDepth++;
+            scheduler.fail(uncaught);
+            outsideDepth--;
+        }
+    }
+
     /**
      * Fails the run with this thread's name and stack. Returns the error that the thread should throw to unwind.
      *
      * @param reason a sentence without its subject, such as "opened a socket to example.com:80"
      */
     public Error fail(String reason) {
+        failLater(reason);
+        kill();
+        return new KilledError();
+    }
+
+    /** Like {@link #fail}, but the thread continues until it next blocks. */
+    public void failLater(String reason) {
         if (!killed) {
             outsideDepth++;
             scheduler.fail(new SimThreadStuckException(describe(reason)));
             outsideDepth--;
-            kill();
         }
-        return new KilledError();
+    }
+
+    @Override
+    public String location() {
+        return Stacks.location(thread);
     }
 
     /** Returns a sentence about this thread, followed by its stack. Any thread may call this method. */

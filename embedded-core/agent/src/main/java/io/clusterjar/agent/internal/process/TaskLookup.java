@@ -10,31 +10,13 @@ import org.jspecify.annotations.Nullable;
  * threads, and no lock or clock, because hooks in those classes call it.
  */
 final class TaskLookup {
-    private static final Map<Key, Task> TASKS = new ConcurrentHashMap<>();
+    /** By real thread ID. */
+    private static final Map<Long, Task> TASKS = new ConcurrentHashMap<>();
 
     /** One element per run in progress. Copied on write. */
     private static volatile Handoff[] runs = new Handoff[0];
 
     private TaskLookup() {}
-
-    /** Compares threads by identity, because a subclass can override {@code equals}. */
-    private static final class Key {
-        private final Thread thread;
-
-        Key(Thread thread) {
-            this.thread = thread;
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Key key && key.thread == thread;
-        }
-
-        @Override
-        public int hashCode() {
-            return System.identityHashCode(thread);
-        }
-    }
 
     static boolean isActive() {
         return runs.length > 0;
@@ -52,15 +34,19 @@ final class TaskLookup {
     }
 
     static @Nullable Task of(Thread thread) {
-        return TASKS.isEmpty() ? null : TASKS.get(new Key(thread));
+        return TASKS.isEmpty() ? null : TASKS.get(JdkThreads.id(thread));
+    }
+
+    static Iterable<Task> all() {
+        return TASKS.values();
     }
 
     static void add(Task task) {
-        TASKS.put(new Key(task.thread()), task);
+        TASKS.put(JdkThreads.id(task.thread()), task);
     }
 
     static void remove(Task task) {
-        TASKS.remove(new Key(task.thread()));
+        TASKS.remove(JdkThreads.id(task.thread()));
     }
 
     static synchronized void add(Handoff run) {

@@ -35,10 +35,9 @@ final class Watchdog {
     }
 
     /** Returns what the task is stuck in, or null if it may continue. */
-    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
     @Nullable
     String poll(Task task, long switches) {
-        long id = task.thread().getId();
+        long id = JdkThreads.id(task.thread());
         ThreadInfo info = jvm.getThreadInfo(id);
         long previousCpuNs = cpuNs;
         cpuNs = jvm.isThreadCpuTimeSupported() ? jvm.getThreadCpuTime(id) : -1;
@@ -70,11 +69,10 @@ final class Watchdog {
         return null;
     }
 
-    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
     private @Nullable Task suspendedTask(long id) {
         if (id >= 0) {
             for (Task task : tasks.toArray(new Task[0])) {
-                if (task != null && !task.isDone() && task.thread().getId() == id) {
+                if (task != null && !task.isDone() && JdkThreads.id(task.thread()) == id) {
                     return task;
                 }
             }

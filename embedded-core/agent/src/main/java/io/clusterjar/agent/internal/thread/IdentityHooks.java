@@ -1,0 +1,79 @@
+package io.clusterjar.agent.internal.thread;
+
+import io.clusterjar.agent.internal.boot.JdkAccess;
+import io.clusterjar.agent.internal.process.Task;
+import java.util.IdentityHashMap;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Numbers threads, timers and pools per process. As in real JVMs, different instances use the same thread IDs. */
+public final class IdentityHooks {
+    /** IDs of threads that are not started tasks begin here, so that they differ from the ordinals of tasks. */
+    private static final long FIRST_RESERVED_ID = 1_000_000_000;
+
+    private static final Object POOL_COUNTER = poolCounter();
+
+    private IdentityHooks() {}
+
+    /** The counters of one process. */
+    private static final class Counters {
+        final IdentityHashMap<Thread, Long> reservedIds = new IdentityHashMap<>();
+        int threads;
+        int timers;
+        int pools;
+
+        static Counters of(Task task) {
+            return task.process().attachment(Counters.class, process -> new Counters());
+        }
+
+        static Counters current() {
+            return of(Objects.requireNonNull(Task.current()));
+        }
+    }
+
+    private static Object poolCounter() {
+        try {
+            Class<?> factory = Class.forName("java.util.concurrent.Executors$DefaultThreadFactory");
+            return JdkAccess.lookupIn(factory)
+                    .findStaticVarHandle(factory, "poolNumber", AtomicInteger.class)
+                    .get();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot access the JDK's default thread factory", e);
+        }
+    }
+
+    public static boolean isSimulated() {
+        return Task.current() != null;
+    }
+
+    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
+    public static long threadId(Thread thread) {
+        Task caller = Task.running();
+        if (caller == null) {
+            return thread.getId();
+        }
+        Task target = caller.thread() == thread ? caller : Task.of(thread);
+        IdentityHashMap<Thread, Long> reserved = Counters.of(target == null ? caller : target).reservedIds;
+        Long id = reserved.isEmpty() ? null : reserved.get(thread);
+        if (id == null && target != null) {
+            return target.ordinal();
+        }
+        if (id == null) {
+            id = FIRST_RESERVED_ID + reserved.size();
+            reserved.put(thread, id);
+        }
+        return id;
+    }
+
+    public static int nextThreadNumber() {
+        return Counters.current().threads++;
+    }
+
+    public static int nextTimerNumber() {
+        return Counters.current().timers++;
+    }
+
+    public static int nextFactoryNumber(AtomicInteger counter) {
+        return counter == POOL_COUNTER && isSimulated() ? ++Counters.current().pools : counter.getAndIncrement();
+    }
+}

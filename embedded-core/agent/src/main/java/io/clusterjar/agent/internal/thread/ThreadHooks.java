@@ -1,0 +1,145 @@
+package io.clusterjar.agent.internal.thread;
+
+import io.clusterjar.agent.internal.process.Task;
+import java.lang.Thread.UncaughtExceptionHandler;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
+import org.jspecify.annotations.Nullable;
+
+/** Hooks for the life cycle of threads. A hook that returns true has replaced the JDK's method. */
+public final class ThreadHooks {
+    /** The bit of {@code Thread.NO_INHERIT_THREAD_LOCALS} in the characteristics of a thread builder. */
+    private static final int NO_INHERITED_LOCALS = 1 << 2;
+
+    private ThreadHooks() {}
+
+    /** The default handler of one process. */
+    private static final class DefaultHandler {
+        @Nullable
+        UncaughtExceptionHandler handler;
+
+        static DefaultHandler of(Task task) {
+            return task.process().attachment(DefaultHandler.class, process -> new DefaultHandler());
+        }
+    }
+
+    public static boolean isSimulated() {
+        return Task.current() != null;
+    }
+
+    /** Adds the thread to the caller's process. */
+    public static boolean start(Thread thread) {
+        Task task = Task.current();
+        if (task == null || belongsToJvm(thread)) {
+            return false;
+        }
+        if (thread.getState() != Thread.State.NEW) {
+            throw new IllegalThreadStateException();
+        }
+        task.process().adopt(thread);
+        return true;
+    }
+
+    /** Returns true for a thread that the JDK starts on demand and shares with the whole JVM. */
+    private static boolean belongsToJvm(Thread thread) {
+        return thread.getClass().getName().equals("jdk.internal.misc.InnocuousThread")
+                || (thread instanceof ForkJoinWorkerThread worker && worker.getPool() == ForkJoinPool.commonPool());
+    }
+
+    public static void exit() {
+        Task.exitCurrent();
+    }
+
+    /** Creates a platform thread in place of a virtual one, because the JDK's carrier threads are shared. */
+    public static Thread newVirtualThread(Object executor, @Nullable String name, int characteristics, Runnable body) {
+        boolean inherit = (characteristics & NO_INHERITED_LOCALS) == 0;
+        Thread thread = new Thread(null, body, name == null ? "" : name, 0, inherit);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    public static boolean interrupt(Thread thread) {
+        Task target = Task.of(thread);
+        if (target == null || target.isDone() || thread == Thread.currentThread()) {
+            return false;
+        }
+        if (target.isControlledByCaller()) {
+            target.interrupt();
+        } else {
+            ForeignThreads.report(target, "interrupted");
+        }
+        return true;
+    }
+
+    public static boolean isInterruptPending(Thread thread) {
+        Task target = thread == Thread.currentThread() ? null : Task.of(thread);
+        return target != null && target.isInterruptPending();
+    }
+
+    public static boolean isTask(Thread thread) {
+        return Task.of(thread) != null;
+    }
+
+    public static Thread.State getState(Thread thread) {
+        Task target = Task.of(thread);
+        return target == null ? Thread.State.TERMINATED : target.threadState();
+    }
+
+    public static boolean isAlive(Thread thread) {
+        Task target = Task.of(thread);
+        return target == null ? thread.isAlive() : !target.isDone();
+    }
+
+    /** Fails the run unless the application handles the exception or the thread is unwinding. */
+    public static boolean handleUncaught(Thread thread, Throwable failure) {
+        Task task = Task.of(thread);
+        if (task == null || task.isKilled()) {
+            return task != null;
+        }
+        if (!(thread.getUncaughtExceptionHandler() instanceof ThreadGroup group
+                && group.getClass() == ThreadGroup.class)) {
+            return false;
+        }
+        UncaughtExceptionHandler handler = DefaultHandler.of(task).handler;
+        if (handler == null) {
+            task.failWith(failure);
+        } else {
+            handler.uncaughtException(thread, failure);
+        }
+        return true;
+    }
+
+    public static void setDefaultHandler(@Nullable UncaughtExceptionHandler handler) {
+        Task task = Task.running();
+        if (task == null) {
+            Thread.setDefaultUncaughtExceptionHandler(handler);
+        } else {
+            DefaultHandler.of(task).handler = handler;
+        }
+    }
+
+    public static @Nullable UncaughtExceptionHandler getDefaultHandler() {
+        Task task = Task.running();
+        return task == null ? Thread.getDefaultUncaughtExceptionHandler() : DefaultHandler.of(task).handler;
+    }
+
+    /** Called at the start of a {@code catch} block, which a killed thread must not run. */
+    public static void onCatch() {
+        Task task = Task.running();
+        if (task == null) {
+            Task.throwIfAbandoned();
+        } else if (!task.isOutside()) {
+            task.throwIfKilled();
+        }
+    }
+
+    /** Called before a backward jump. */
+    public static void onLoop() {
+        Task task = Task.running();
+        if (task == null) {
+            Task.throwIfAbandoned();
+        } else if (!task.isOutside()) {
+            task.pacing().onLoopIteration();
+        }
+    }
+}
