@@ -71,7 +71,8 @@ public interface Instance {
 
     /**
      * Stops all threads of the instance, as a long garbage collection does. Its connections stay open and its clock
-     * continues. Has no effect if the instance is down.
+     * continues. The pause lasts until {@link #resume} or the end of the fault phase. Has no effect if the instance is
+     * down.
      */
     void pause();
 
@@ -80,7 +81,7 @@ public interface Instance {
 
     /**
      * Kills the instance, as {@code kill -9} does: its connections close, and no shutdown code reaches Redis. It stays
-     * down until {@link #restart}.
+     * down until {@link #restart} or the end of the fault phase.
      */
     void kill();
 

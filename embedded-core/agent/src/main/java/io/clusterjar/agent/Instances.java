@@ -26,10 +26,10 @@ public interface Instances {
     Run run();
 
     /**
-     * Waits until the run's faults have ended, the deployment has converged, and every instance is running, except
-     * those that the test has killed. Clients may need more time to reconnect or to refresh their topology.
+     * Waits until the planned faults have ended, the deployment has converged, and every instance is running, except
+     * those that the test has killed or paused. Clients may need more time to reconnect or to refresh their topology.
      *
-     * @throws AssertionError if that takes more than two minutes after the faults have ended
+     * @throws AssertionError if that takes more than ten minutes after the faults have ended
      */
     void awaitRecovery();
 }

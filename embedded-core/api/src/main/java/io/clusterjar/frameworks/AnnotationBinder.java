@@ -32,12 +32,15 @@ public final class AnnotationBinder {
         List<Class<?>> customizers = List.of();
         for (Method attribute : attributes) {
             String name = attribute.getName();
+            if (List.of(others).contains(name)) {
+                continue;
+            }
             Object value = read(annotation, attribute);
             if (name.equals("customizer")) {
                 customizers = List.of((Class<?>[]) value);
             } else if (order.contains(name)) {
                 description = isSet(attribute, value) ? description.with(name, name, value) : description;
-            } else if (!List.of(others).contains(name)) {
+            } else {
                 throw new IllegalStateException(attribute + " is bound to no option of " + mode.phrase());
             }
         }

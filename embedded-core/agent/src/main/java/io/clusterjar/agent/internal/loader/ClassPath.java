@@ -127,7 +127,10 @@ final class ClassPath {
         if (isShared(name, url)) {
             return Origin.SHARED;
         }
-        boolean inDirectory = url.getProtocol().equals("file") && !startsWithAny(name, RELOADED_PRODUCT);
+        if (startsWithAny(name, RELOADED_PRODUCT)) {
+            return Origin.LIBRARY;
+        }
+        boolean inDirectory = url.getProtocol().equals("file");
         return inDirectory || name.startsWith(SAMPLES) || startsWithAny(name, applicationPrefixes)
                 ? Origin.APPLICATION
                 : Origin.LIBRARY;

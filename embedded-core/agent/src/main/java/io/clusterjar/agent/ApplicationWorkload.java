@@ -1,0 +1,91 @@
+package io.clusterjar.agent;
+
+import io.clusterjar.agent.internal.run.ApplicationSpec;
+import io.clusterjar.simulation.Run;
+import io.clusterjar.simulation.Workload;
+
+/**
+ * A workload that runs instances of an unmodified application in a {@link io.clusterjar.simulation.Simulation}. It needs
+ * no test framework; with JUnit, use {@link SimulatedApplication}.
+ *
+ * <pre>{@code
+ * Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
+ *         .faults(FaultMix.standard())
+ *         .workload(ApplicationWorkload.of(Shop.class).instances(2).scenario(Checkout.class))
+ *         .seeds("1..200")
+ *         .run()
+ *         .assertPassed();
+ * }</pre>
+ *
+ * <p>Without a {@link #scenario}, the run waits for every instance to start and for the threads from
+ * {@link Run#thread}. The instances are then killed, and the deployment must converge.
+ *
+ * <h2>Class loading</h2>
+ *
+ * <p>A run loads the application, its libraries and the scenario again, in its own class loader. Only the JDK, JUnit
+ * and clusterjar are shared with the caller. Therefore:
+ *
+ * <ul>
+ *   <li>Static fields do not carry values into or out of a run, or between instances. Pass values in with
+ *       {@link #property}.
+ *   <li>Results leave a run through {@link Run#history}, {@link Run#reached} and {@link Run#fail}. An invariant, which
+ *       runs outside, can read {@link Run#shared} objects whose types belong to the JDK.
+ *   <li>Within a run, {@code run.shared(Ledger.class, Ledger::new)} returns the same object to the scenario and to all
+ *       instances, and it survives kills. Use it for a fake database, or to record what the instances did.
+ * </ul>
+ *
+ * <p>A workload is immutable and thread-safe, and needs no closing. All workloads derived from one {@link #of} call
+ * reuse the same class loaders, which makes later runs much faster than the first. Do not implement this interface.
+ *
+ * @since 0.2.0
+ */
+public interface ApplicationWorkload extends Workload {
+    /** The largest number of instances. */
+    int MAX_INSTANCES = 32;
+
+    /**
+     * Returns a workload with one instance of an application.
+     *
+     * @param application an {@link Application}, or the {@code @SpringBootApplication} class of a Spring Boot 3.5 or 4
+     *     application
+     * @throws IllegalArgumentException if the class is neither
+     * @throws IllegalStateException if the JVM was started without the agent
+     */
+    static ApplicationWorkload of(Class<?> application) {
+        return ApplicationSpec.of(application);
+    }
+
+    /** Returns a copy with 1 to {@value #MAX_INSTANCES} instances, named {@code app-1}, {@code app-2} and so on. */
+    ApplicationWorkload instances(int count);
+
+    /**
+     * Returns a copy with a property, which every instance finds in {@link Instance#properties}. In a Spring Boot
+     * application it overrides all other property sources, except for the addresses of Redis.
+     */
+    ApplicationWorkload property(String name, String value);
+
+    /**
+     * Returns a copy with these active Spring profiles.
+     *
+     * @throws IllegalArgumentException if the application is a plain {@link Application}
+     */
+    ApplicationWorkload profiles(String... profiles);
+
+    /**
+     * Returns a copy that adds these configuration classes to each Spring context. Their beans replace the
+     * application's beans of the same name. They can inject the {@link Run} and the {@link Instance}.
+     *
+     * @throws IllegalArgumentException if the application is a plain {@link Application}
+     */
+    ApplicationWorkload imports(Class<?>... configurations);
+
+    /**
+     * Returns a copy in which each instance has its own static fields for these packages and their subpackages. That is
+     * always so for the application's package and for classes outside jars. Name the packages of other modules of your
+     * build here. The copy has its own class loaders.
+     */
+    ApplicationWorkload packages(String... packages);
+
+    /** Returns a copy that runs a scenario against the instances. */
+    ApplicationWorkload scenario(Class<? extends Scenario> scenario);
+}

@@ -1,0 +1,64 @@
+package io.clusterjar.agent.internal.junit;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ModifierSupport;
+
+/** Refuses test classes that depend on what JUnit does outside the run's class loader. */
+final class TestClasses {
+    static final String REASON =
+            "each run creates its own test object, with its own static fields, in another class" + " loader";
+
+    private TestClasses() {}
+
+    /** Checks the class of a test and, for a nested test, the enclosing ones. */
+    static void check(ExtensionContext test) {
+        for (Class<?> type : classes(test)) {
+            for (Method method :
+                    AnnotationSupport.findAnnotatedMethods(type, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN)) {
+                throw new IllegalArgumentException("@BeforeAll method " + method.getName()
+                        + "() would have no effect on the test, because " + REASON
+                        + ". Use @BeforeEach, or move the simulated tests to a class of their own");
+            }
+            checkConstructors(type);
+            AnnotationSupport.findAnnotatedMethods(type, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)
+                    .forEach(TestClasses::checkAfterEach);
+        }
+    }
+
+    private static List<Class<?>> classes(ExtensionContext context) {
+        List<Class<?>> classes = new ArrayList<>();
+        context.getParent().ifPresent(parent -> classes.addAll(classes(parent)));
+        context.getTestClass().filter(type -> !classes.contains(type)).ifPresent(classes::add);
+        return classes;
+    }
+
+    private static void checkConstructors(Class<?> type) {
+        int implicit = type.isMemberClass() && ModifierSupport.isNotStatic(type) ? 1 : 0;
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            if (!constructor.isSynthetic() && constructor.getParameterCount() > implicit) {
+                throw new IllegalArgumentException("the constructor of " + type.getSimpleName()
+                        + " must have no parameters, because " + REASON + ". Move them to a @BeforeEach method");
+            }
+        }
+    }
+
+    /** JUnit resolves the other parameters of such a method only after the run. */
+    private static void checkAfterEach(Method method) {
+        for (Parameter parameter : method.getParameters()) {
+            if (!RunParameters.supports(parameter.getType())) {
+                throw new IllegalArgumentException("@AfterEach method " + method.getName() + "() cannot take "
+                        + parameter.getType().getSimpleName() + ". It supports " + RunParameters.SUPPORTED
+                        + "; store other values in a @BeforeEach method");
+            }
+        }
+    }
+}

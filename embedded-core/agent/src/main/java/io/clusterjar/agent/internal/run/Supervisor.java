@@ -1,0 +1,140 @@
+package io.clusterjar.agent.internal.run;
+
+import io.clusterjar.access.AppWorkload;
+import io.clusterjar.agent.Instance;
+import io.clusterjar.agent.internal.process.SimProcess;
+import io.clusterjar.internal.simulation.app.AppInstance;
+import io.clusterjar.internal.simulation.app.AppProcess;
+import io.clusterjar.simulation.Run;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the incarnations of one instance, applies faults to them, and decides whether a failed start-up is retried.
+ * Used only by the thread that has control.
+ */
+final class Supervisor implements AppProcess {
+    /** How long start-up may keep failing after faults, for example until a failover has completed. */
+    private static final long RETRY_LIMIT_MS = 60_000;
+
+    private final ApplicationRun application;
+    private final Instance instance;
+    private final Run run;
+    private final AppInstance state;
+    private @Nullable SimProcess process;
+    /** The launcher of the current incarnation. */
+    private @Nullable Launcher launcher;
+
+    private boolean ready;
+    private boolean hasStarted;
+    private Duration skew = Duration.ZERO;
+    /** The time of the first of the consecutive failures to start while no fault was active, or -1. */
+    private long failingSinceMs = -1;
+
+    Supervisor(ApplicationRun application, Instance instance) {
+        this.application = application;
+        this.instance = instance;
+        this.run = application.run();
+        this.state = AppWorkload.instancesOf(run).register(instance.name(), this);
+    }
+
+    AppInstance state() {
+        return state;
+    }
+
+    /** Returns the current incarnation, which may be dead. */
+    SimProcess process() {
+        return Objects.requireNonNull(process);
+    }
+
+    /** Returns the launcher of the current incarnation. Called only on its threads. */
+    Launcher launcher() {
+        return Objects.requireNonNull(launcher);
+    }
+
+    boolean isRunning() {
+        return ready && process().isAlive();
+    }
+
+    /** Returns true if any incarnation has completed its start-up. */
+    boolean hasStarted() {
+        return hasStarted;
+    }
+
+    @Override
+    public void start() {
+        SimProcess started = application.startProcess(instance.name());
+        process = started;
+        ready = false;
+        started.setClockSkewNs(skew.toNanos());
+        application.startAwaited(started, "main", () -> launch(started));
+    }
+
+    private void launch(SimProcess started) throws Exception {
+        boolean wasDisturbed = hasFaultBegun();
+        try {
+            Launcher created = Launcher.of(application.spec().application(), application.loader());
+            launcher = created;
+            created.launch(application.spec(), application.loader(), instance);
+        } catch (Exception e) {
+            if (!(wasDisturbed || hasFaultBegun()) || hasFailedTooLong()) {
+                state.failed("start-up failed: " + e);
+                throw e;
+            }
+            run.reached("start-up-failed");
+            state.exited("start-up failed: " + e);
+            started.kill();
+            return;
+        }
+        ready = true;
+        hasStarted = true;
+        failingSinceMs = -1;
+    }
+
+    private boolean hasFaultBegun() {
+        return process().incarnation() > 1
+                || !run.deployment().activeFaults().isEmpty()
+                || run.plan().steps().stream().anyMatch(step -> step.at().toMillis() <= run.nowMs());
+    }
+
+    private boolean hasFailedTooLong() {
+        if (!run.deployment().activeFaults().isEmpty()) {
+            failingSinceMs = -1;
+            return false;
+        }
+        if (failingSinceMs < 0) {
+            failingSinceMs = run.nowMs();
+        }
+        return run.nowMs() - failingSinceMs >= RETRY_LIMIT_MS;
+    }
+
+    @Override
+    public void pause() {
+        process().pause();
+    }
+
+    @Override
+    public void resume() {
+        process().resume();
+    }
+
+    @Override
+    public void kill() {
+        process().kill();
+    }
+
+    @Override
+    public void skew(Duration offset) {
+        skew = offset;
+        process().setClockSkewNs(offset.toNanos());
+    }
+
+    /** Kills the instance for the rest of the run. */
+    void stop() {
+        state.detach();
+        if (process != null) {
+            process.kill();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.clusterjar.agent.internal.spring;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/** Creates application contexts that start no web server. */
+final class Contexts {
+    private static final String SERVLET_API = "jakarta.servlet.Servlet";
+    private static final String WEB_CONTEXT = "org.springframework.web.context.support.GenericWebApplicationContext";
+    private static final String MOCK_SERVLET_CONTEXT = "org.springframework.mock.web.MockServletContext";
+
+    private Contexts() {}
+
+    /** Returns true if the class path has the servlet API, spring-web and spring-test. */
+    static boolean canMockServlets() {
+        ClassLoader loader = Contexts.class.getClassLoader();
+        return ClassUtils.isPresent(SERVLET_API, loader)
+                && ClassUtils.isPresent(WEB_CONTEXT, loader)
+                && ClassUtils.isPresent(MOCK_SERVLET_CONTEXT, loader);
+    }
+
+    /** Returns a context with a mock servlet environment, as {@code @SpringBootTest} does, or one without any. */
+    static ConfigurableApplicationContext create(@Nullable WebApplicationType type) {
+        if (type != WebApplicationType.SERVLET || !canMockServlets()) {
+            return new WarmContext();
+        }
+        Object context = instantiate(WEB_CONTEXT);
+        new BeanWrapperImpl(context).setPropertyValue("servletContext", instantiate(MOCK_SERVLET_CONTEXT));
+        return (ConfigurableApplicationContext) context;
+    }
+
+    private static Object instantiate(String className) {
+        return BeanUtils.instantiateClass(ClassUtils.resolveClassName(className, Contexts.class.getClassLoader()));
+    }
+
+    /** Keeps Spring's caches of annotations and generic types, which the next context in this loader needs. */
+    private static final class WarmContext extends AnnotationConfigApplicationContext {
+        @Override
+        protected void resetCommonCaches() {}
+    }
+}
