@@ -16,7 +16,6 @@ import io.clusterjar.agent.internal.rewrite.Hook;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 
@@ -58,13 +57,13 @@ final class NettyRules {
         });
     }
 
-    /** Writes a method's new body, and returns the null that makes ASM skip the old one. */
-    private static @Nullable MethodVisitor replace(MethodVisitor code, Consumer<MethodVisitor> body) {
+    /** Writes a method's new body, and returns a visitor that discards the old one. */
+    private static MethodVisitor replace(MethodVisitor code, Consumer<MethodVisitor> body) {
         code.visitCode();
         body.accept(code);
         code.visitMaxs(0, 0);
         code.visitEnd();
-        return null;
+        return new MethodVisitor(ASM9) {};
     }
 
     private static final class ResolverVisitor extends ClassVisitor {
@@ -76,8 +75,7 @@ final class NettyRules {
         }
 
         @Override
-        public @Nullable MethodVisitor visitMethod(
-                int access, String name, String descriptor, String generic, String[] thrown) {
+        public MethodVisitor visitMethod(int access, String name, String descriptor, String generic, String[] thrown) {
             MethodVisitor next = super.visitMethod(access, name, descriptor, generic, thrown);
             String parameters = "(L" + root + "util/concurrent/EventExecutor;)";
             String result = "L" + root + "resolver/AddressResolver;";
@@ -107,8 +105,7 @@ final class NettyRules {
         }
 
         @Override
-        public @Nullable MethodVisitor visitMethod(
-                int access, String name, String descriptor, String generic, String[] thrown) {
+        public MethodVisitor visitMethod(int access, String name, String descriptor, String generic, String[] thrown) {
             MethodVisitor next = super.visitMethod(access, name, descriptor, generic, thrown);
             return switch (name) {
                 case STATIC_INITIALIZER -> replace(next, code -> code.visitInsn(RETURN)); // loads the native library
