@@ -17,6 +17,13 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class Handoff {
+    /** The operation that lets a real thread continue. */
+    enum Resumption {
+        START,
+        UNPARK,
+        INTERRUPT
+    }
+
     private static final long POLL_NS = Watchdog.POLL_MS * 1_000_000;
     private static final long EXIT_TIMEOUT_MS = 10_000;
     private static final long ABANDONED_EXIT_TIMEOUT_MS = 500;
@@ -108,7 +115,7 @@ final class Handoff {
             running = null;
             JdkThreads.unpark(waiting);
         } else {
-            Task.Resumption resumption = next.prepareToRun();
+            Resumption resumption = next.prepareToRun();
             running = next;
             switch (resumption) {
                 case START -> start(next);
@@ -120,7 +127,7 @@ final class Handoff {
 
     private void start(Task task) {
         try {
-            JdkThreads.start(task.thread());
+            JdkThreads.start(task.thread(), scheduler.monitors().holder(task.thread()) != null);
         } catch (OutOfMemoryError e) {
             task.abandon();
             scheduler.fail(new SimThreadStuckException(task.describe("could not start: " + e.getMessage())));

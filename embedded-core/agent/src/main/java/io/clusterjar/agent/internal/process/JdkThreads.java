@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Operations on real threads that bypass both the agent's hooks and the overrides of a subclass. Thread-safe. */
 public final class JdkThreads {
     private static final MethodHandle START;
+    private static final MethodHandle START_UNLOCKED;
     private static final MethodHandle WAKE_INTERRUPTED;
     private static final MethodHandle PARK;
     private static final MethodHandle UNPARK;
@@ -25,6 +26,7 @@ public final class JdkThreads {
         try {
             MethodHandles.Lookup thread = JdkAccess.lookupIn(Thread.class);
             START = thread.findSpecial(Thread.class, "start", methodType(void.class), Thread.class);
+            START_UNLOCKED = thread.findVirtual(Thread.class, "start0", methodType(void.class));
             WAKE_INTERRUPTED = thread.findVirtual(Thread.class, "interrupt0", methodType(void.class));
             INTERRUPTED = thread.findVarHandle(Thread.class, "interrupted", boolean.class);
             ID = thread.findVarHandle(Thread.class, "tid", long.class);
@@ -53,11 +55,18 @@ public final class JdkThreads {
         park(false, 1);
         Task.current();
         Task.of(self);
+        TaskExit.throwIfAbandoned();
+        WaitQueues.leave(null);
     }
 
-    static void start(Thread thread) {
+    /**
+     * Starts a thread.
+     *
+     * @param locked true if a suspended task holds the thread's monitor, which {@link Thread#start} would wait for
+     */
+    static void start(Thread thread, boolean locked) {
         try {
-            START.invokeExact(thread);
+            (locked ? START_UNLOCKED : START).invokeExact(thread);
         } catch (Throwable e) {
             throw unchecked(e);
         }
@@ -120,7 +129,7 @@ public final class JdkThreads {
                 && owner(blocker) == null;
     }
 
-    private static RuntimeException unchecked(Throwable thrown) {
+    static RuntimeException unchecked(Throwable thrown) {
         if (thrown instanceof Error error) {
             throw error;
         }

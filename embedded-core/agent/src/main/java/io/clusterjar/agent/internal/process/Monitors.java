@@ -66,7 +66,7 @@ public final class Monitors {
     /** Returns a task of any run that waits on the monitor. Any thread that holds the monitor may call this method. */
     public static @Nullable Task findWaiter(Object monitor) {
         for (Task task : TaskLookup.all()) {
-            if (task.wantedMonitor() == monitor && task.isBlocked()) {
+            if (task.wantedMonitor() == monitor && task.isBlockedIn(Wait.NOTIFICATION)) {
                 return task;
             }
         }

@@ -86,7 +86,7 @@ public final class SimProcess {
     public Task start(String threadName, SimThread.Body body) {
         Task caller = Task.leave();
         try {
-            Thread thread = new Thread(null, () -> Task.runBody(body), threadName, 0, false);
+            Thread thread = new Thread(null, () -> TaskExit.runToEnd(body), threadName, 0, false);
             if (contextClassLoader != null) {
                 thread.setContextClassLoader(contextClassLoader);
             }

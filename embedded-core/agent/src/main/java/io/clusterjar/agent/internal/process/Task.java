@@ -17,13 +17,6 @@ public final class Task extends SimThread {
         TIMEOUT
     }
 
-    /** The operation that lets the real thread continue. */
-    enum Resumption {
-        START,
-        UNPARK,
-        INTERRUPT
-    }
-
     private enum State {
         READY,
         RUNNING,
@@ -32,24 +25,13 @@ public final class Task extends SimThread {
         ABANDONED
     }
 
-    /** The kind of wait, which determines what ends it. */
-    private enum Wait {
-        SIGNAL,
-        UNINTERRUPTIBLE_SIGNAL,
-        SLEEP,
-        YIELD,
-        PARK,
-        JOIN,
-        NOTIFICATION,
-        MONITOR
-    }
-
     private final SimProcess process;
     private final Scheduler scheduler;
     private final Thread thread;
     private final int ordinal;
     private final long key;
     private final Pacing pacing = new Pacing(this);
+    private final Permit permit = new Permit(this);
     private final List<Object> enteredMonitors = new ArrayList<>();
     private final List<Task> joiners = new ArrayList<>(0);
     private volatile State state = State.READY;
@@ -63,9 +45,6 @@ public final class Task extends SimThread {
     private int outsideDepth;
     private boolean started;
     private boolean killed;
-    private boolean permit;
-    private boolean retriedLock;
-    private volatile boolean expectsForeignUnpark;
     /** The interrupt status while suspended. The real status would end the real wait. */
     private boolean interruptPending;
 
@@ -119,6 +98,10 @@ public final class Task extends SimThread {
         return process;
     }
 
+    public Permit permit() {
+        return permit;
+    }
+
     public Pacing pacing() {
         return pacing;
     }
@@ -152,22 +135,8 @@ public final class Task extends SimThread {
         return state == State.ABANDONED;
     }
 
-    boolean isBlocked() {
-        return state == State.BLOCKED;
-    }
-
-    /** Returns true if this thread is parked in virtual time. Any thread may call this method. */
-    public boolean isParked() {
-        return isBlocked() && wait == Wait.PARK;
-    }
-
-    /** Records that this thread parks in real time, after which a late unpark by a foreign thread is normal. */
-    public void expectForeignUnpark() {
-        expectsForeignUnpark = true;
-    }
-
-    public boolean expectsForeignUnpark() {
-        return expectsForeignUnpark;
+    boolean isBlockedIn(Wait kind) {
+        return state == State.BLOCKED && wait == kind;
     }
 
     /** Returns true if the calling thread has control of this task's run. Any thread may call this method. */
@@ -232,28 +201,10 @@ public final class Task extends SimThread {
         }
     }
 
-    /** Implements {@code LockSupport.park}. */
-    public void awaitPermit(@Nullable Object blocker, long untilNs) {
-        // A thread outside the simulation may have just released this lock. A spurious return makes the caller retry.
-        retriedLock = !retriedLock && !permit && JdkThreads.isFreeLock(blocker);
-        if (!permit && !retriedLock) {
-            block(Wait.PARK, blocker, untilNs);
-        }
-        permit = false;
-    }
-
-    /** Implements {@code LockSupport.unpark}. */
-    public void grantPermit() {
-        permit = true;
-        if (wait == Wait.PARK) {
-            endWait(Wake.SIGNAL);
-        }
-    }
-
     /** Interrupts this task while it is suspended. */
     public void interrupt() {
         interruptPending = true;
-        if (isInterruptible(wait)) {
+        if (wait.isInterruptible()) {
             endWait(Wake.INTERRUPT);
         }
     }
@@ -274,13 +225,9 @@ public final class Task extends SimThread {
         return awaited == monitor && endWait(Wake.SIGNAL);
     }
 
-    private static boolean isInterruptible(Wait kind) {
-        return kind != Wait.UNINTERRUPTIBLE_SIGNAL && kind != Wait.YIELD && kind != Wait.MONITOR;
-    }
-
-    private Wake block(Wait kind, @Nullable Object target, long untilNs) {
+    Wake block(Wait kind, @Nullable Object target, long untilNs) {
         throwIfKilled();
-        if (isInterruptible(kind) && thread.isInterrupted()) {
+        if (kind.isInterruptible() && thread.isInterrupted()) {
             return Wake.INTERRUPT;
         }
         outsideDepth++;
@@ -328,7 +275,7 @@ public final class Task extends SimThread {
         }
     }
 
-    private boolean endWait(Wake reason) {
+    boolean endWait(Wake reason) {
         if (state != State.BLOCKED) {
             return false;
         }
@@ -388,16 +335,16 @@ public final class Task extends SimThread {
         return owner != null ? of(owner) : wait == Wait.JOIN ? (Task) awaited : null;
     }
 
-    Resumption prepareToRun() {
+    Handoff.Resumption prepareToRun() {
         state = State.RUNNING;
         if (started) {
-            return wait == Wait.NOTIFICATION ? Resumption.INTERRUPT : Resumption.UNPARK;
+            return wait == Wait.NOTIFICATION ? Handoff.Resumption.INTERRUPT : Handoff.Resumption.UNPARK;
         }
         started = true;
         pacing.onResume(false);
         thread.setDaemon(true); // an abandoned thread must not keep the JVM alive
         restoreInterrupt();
-        return Resumption.START;
+        return Handoff.Resumption.START;
     }
 
     @Override
@@ -407,37 +354,16 @@ public final class Task extends SimThread {
 
     // ---- ending
 
-    static void runBody(Body body) {
-        Task task = TaskLookup.running();
-        try {
-            body.run();
-        } catch (Throwable e) {
-            if (task != null) {
-                task.failWith(e);
-            }
-        } finally {
-            exitCurrent();
-        }
-    }
-
-    /** Ends the task of the calling thread, if it has one, and passes control on. */
-    public static void exitCurrent() {
-        Task task = TaskLookup.running();
-        if (task != null) {
-            task.outsideDepth++;
-            task.end(State.ENDED);
-            task.scheduler.handoff().passTo(task.scheduler.next());
-        } else if ((task = of(Thread.currentThread())) != null && task.isAbandoned()) {
-            TaskLookup.remove(task);
-        }
-    }
-
     /** Ends a task that was killed before it first ran. Returns true if it did. */
     boolean discardIfUnstarted() {
         if (killed && !started) {
-            end(State.ENDED);
+            end();
         }
         return isDone();
+    }
+
+    void end() {
+        end(State.ENDED);
     }
 
     void abandon() {
@@ -459,14 +385,6 @@ public final class Task extends SimThread {
     /** Throws {@link KilledError} if this thread must unwind. */
     public void throwIfKilled() {
         if (killed) {
-            throw new KilledError();
-        }
-    }
-
-    /** Throws {@link KilledError} if the watchdog took control from the calling thread. */
-    public static void throwIfAbandoned() {
-        Task task = of(Thread.currentThread());
-        if (task != null && task.isAbandoned()) {
             throw new KilledError();
         }
     }

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class Watchdog {
     static final long POLL_MS = 200;
 
-    /** Class loading can wait for the classes that parallel runs load. */
+    /** The allowance for class loading, which is slow and can wait for parallel runs. */
     private static final int OUTSIDE_FACTOR = 12;
+
+    /** The limit for ordinary simulated threads measures elapsed time, so it has to allow for a loaded machine. */
+    private static final int BUSY_DIVISOR = 4;
 
     private static final int MONITOR_POLLS = 3;
 
@@ -41,20 +44,20 @@ final class Watchdog {
         ThreadInfo info = jvm.getThreadInfo(id);
         long previousCpuNs = cpuNs;
         cpuNs = jvm.isThreadCpuTimeSupported() ? jvm.getThreadCpuTime(id) : -1;
-        if (switches != watchedSwitch || info == null) {
+        if (switches != watchedSwitch || (info != null && info.isSuspended())) {
             watchedSwitch = switches;
             busyNs = 0;
             waitedMs = 0;
             monitorPolls = 0;
             return null;
         }
-        boolean runnable = info.getThreadState() == Thread.State.RUNNABLE;
+        boolean runnable = info != null && info.getThreadState() == Thread.State.RUNNABLE;
         long usedNs = cpuNs >= 0 ? cpuNs - previousCpuNs : runnable ? POLL_MS * 1_000_000 : 0;
-        busyNs += usedNs;
+        busyNs += Math.max(0, usedNs) / (task.isOutside() ? OUTSIDE_FACTOR : 1);
         waitedMs = runnable && usedNs > 0 ? 0 : waitedMs + POLL_MS;
-        Task owner = suspendedTask(info.getLockOwnerId());
+        Task owner = info == null ? null : suspendedTask(info.getLockOwnerId());
         monitorPolls = owner == null ? 0 : monitorPolls + 1;
-        if (owner != null && monitorPolls >= MONITOR_POLLS) {
+        if (info != null && owner != null && monitorPolls >= MONITOR_POLLS) {
             return "needs a monitor inside the JDK (" + info.getLockInfo().getClassName() + ") that thread "
                     + owner.name() + " holds while it waits at " + owner.location()
                     + ". Do not block inside a callback such as that of ConcurrentHashMap.computeIfAbsent";
@@ -63,8 +66,8 @@ final class Watchdog {
             return "blocked for " + Durations.formatMs(waitedMs) + " of real time, which stops virtual time. It waits"
                     + " for a file, a native call or a thread outside the simulation. Replace that with a fake";
         }
-        if (busyNs / 1_000_000 >= limits.busyMs()) {
-            return "used " + Durations.formatMs(limits.busyMs()) + " of CPU time without blocking";
+        if (busyNs / 1_000_000 >= limits.busyMs() / BUSY_DIVISOR) {
+            return "used " + Durations.formatMs(limits.busyMs() / BUSY_DIVISOR) + " of CPU time without blocking";
         }
         return null;
     }

@@ -23,8 +23,8 @@ final class ForeignThreads {
     static void checkUnpark(Task target) {
         boolean releasesLock = hasFrame(Thread.currentThread(), "java.util.concurrent.locks.Reentrant", "unlock");
         boolean harmless = releasesLock
-                ? target.expectsForeignUnpark() || !target.isParked()
-                : target.expectsForeignUnpark() && !target.isParked();
+                ? target.permit().expectsForeignUnpark() || !target.permit().isAwaited()
+                : target.permit().expectsForeignUnpark() && !target.permit().isAwaited();
         if (!harmless) {
             report(target, "woken");
         }

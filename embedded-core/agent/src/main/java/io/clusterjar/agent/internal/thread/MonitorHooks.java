@@ -2,6 +2,7 @@ package io.clusterjar.agent.internal.thread;
 
 import io.clusterjar.agent.internal.process.Monitors;
 import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.agent.internal.process.TaskExit;
 import org.jspecify.annotations.Nullable;
 
 /** Hooks for {@code synchronized}, {@code wait} and {@code notify}. See {@link Monitors}. */
@@ -15,6 +16,14 @@ public final class MonitorHooks {
         }
     }
 
+    public static @Nullable Object substitute(@Nullable Object monitor) {
+        return PrivateMonitors.substitute(monitor);
+    }
+
+    public static boolean holdsLock(Object object) {
+        return Thread.holdsLock(PrivateMonitors.held(object));
+    }
+
     public static void await(Object monitor) throws InterruptedException {
         await(monitor, 0, 0);
     }
@@ -24,10 +33,11 @@ public final class MonitorHooks {
     }
 
     @SuppressWarnings("WaitNotInLoop") // The caller has the loop.
-    public static void await(Object monitor, long millis, int nanos) throws InterruptedException {
+    public static void await(Object object, long millis, int nanos) throws InterruptedException {
+        Object monitor = PrivateMonitors.held(object);
         Task task = Task.current();
         if (task == null || !Thread.holdsLock(monitor)) {
-            Task.throwIfAbandoned();
+            TaskExit.throwIfAbandoned();
             monitor.wait(millis, nanos);
         } else {
             // Like the JDK, round up to milliseconds.
@@ -36,13 +46,15 @@ public final class MonitorHooks {
         }
     }
 
-    public static void signal(Object monitor) {
+    public static void signal(Object object) {
+        Object monitor = PrivateMonitors.held(object);
         if (!signalTasks(monitor, false)) {
             monitor.notify();
         }
     }
 
-    public static void signalAll(Object monitor) {
+    public static void signalAll(Object object) {
+        Object monitor = PrivateMonitors.held(object);
         if (!signalTasks(monitor, true)) {
             monitor.notifyAll();
         }

@@ -2,6 +2,7 @@ package io.clusterjar.agent.internal.thread;
 
 import io.clusterjar.agent.internal.process.JdkThreads;
 import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.agent.internal.process.TaskExit;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -30,15 +31,15 @@ public final class ParkHooks {
     public static boolean parkNanos(@Nullable Object blocker, long delayNs) {
         Task task = Task.running();
         if (task == null) {
-            Task.throwIfAbandoned();
+            TaskExit.throwIfAbandoned();
             return false;
         }
         if (task.isOutside() || isHeldOutside(task, blocker)) {
-            task.expectForeignUnpark();
+            task.permit().onRealPark();
             return false;
         }
         if (delayNs > 0) {
-            task.awaitPermit(blocker, task.process().scheduler().deadlineNs(delayNs));
+            task.permit().await(blocker, task.process().scheduler().deadlineNs(delayNs));
         }
         return true;
     }
@@ -79,7 +80,7 @@ public final class ParkHooks {
             return false;
         }
         if (target.isControlledByCaller()) {
-            target.grantPermit();
+            target.permit().grant();
             return true;
         }
         ForeignThreads.checkUnpark(target);

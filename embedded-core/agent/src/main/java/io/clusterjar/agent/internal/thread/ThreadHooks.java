@@ -1,6 +1,7 @@
 package io.clusterjar.agent.internal.thread;
 
 import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.agent.internal.process.TaskExit;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -47,7 +48,7 @@ public final class ThreadHooks {
     }
 
     public static void exit() {
-        Task.exitCurrent();
+        TaskExit.exit();
     }
 
     /** Creates a platform thread in place of a virtual one, because the JDK's carrier threads are shared. */
@@ -127,7 +128,7 @@ public final class ThreadHooks {
     public static void onCatch() {
         Task task = Task.running();
         if (task == null) {
-            Task.throwIfAbandoned();
+            TaskExit.throwIfAbandoned();
         } else if (!task.isOutside()) {
             task.throwIfKilled();
         }
@@ -137,7 +138,7 @@ public final class ThreadHooks {
     public static void onLoop() {
         Task task = Task.running();
         if (task == null) {
-            Task.throwIfAbandoned();
+            TaskExit.throwIfAbandoned();
         } else if (!task.isOutside()) {
             task.pacing().onLoopIteration();
         }

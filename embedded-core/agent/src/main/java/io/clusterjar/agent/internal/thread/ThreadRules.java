@@ -101,8 +101,10 @@ public final class ThreadRules {
         rules.redirect(OBJECT + "notify()V", hooks, "signal");
         rules.redirect(OBJECT + "notify()V", hooks, "signalTimer").onlyInJdk("java/util/Timer");
         rules.redirect(OBJECT + "notifyAll()V", hooks, "signalAll");
+        rules.redirect(THREAD + "holdsLock(Ljava/lang/Object;)Z", hooks, "holdsLock");
+        Hook substitute = rules.hook(hooks, "substitute");
         Hook beforeEnter = rules.hook(hooks, "beforeEnter");
-        rules.visitApplication((next, context) -> new MonitorVisitor(next, context, beforeEnter));
+        rules.visitApplication((next, context) -> new MonitorVisitor(next, context, beforeEnter, substitute));
     }
 
     private static void pools(Rules rules) {

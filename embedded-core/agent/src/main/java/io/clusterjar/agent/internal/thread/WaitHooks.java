@@ -1,6 +1,7 @@
 package io.clusterjar.agent.internal.thread;
 
 import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.agent.internal.process.TaskExit;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -23,7 +24,7 @@ public final class WaitHooks {
     public static void sleep(long millis, int nanos) throws InterruptedException {
         Task task = Task.current();
         if (task == null) {
-            Task.throwIfAbandoned();
+            TaskExit.throwIfAbandoned();
             Thread.sleep(millis, nanos);
             return;
         }

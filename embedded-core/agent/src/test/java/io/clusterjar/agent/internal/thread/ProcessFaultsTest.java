@@ -9,6 +9,8 @@ import io.clusterjar.agent.internal.process.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Timer;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -108,5 +110,25 @@ class ProcessFaultsTest {
         });
         assertThat(Thread.getAllStackTraces().keySet())
                 .noneMatch(thread -> thread.getName().startsWith("leftover-"));
+    }
+
+    @Test
+    void shouldServeOtherWaitersOfSharedObjectsWhenKilled() {
+        programs.passes(() -> {
+            CountDownLatch latch = new CountDownLatch(1);
+            BlockingQueue<String> queue = new ArrayBlockingQueue<>(1);
+            SimProcess victim = scheduler().startProcess("app-2");
+            victim.start("awaiting", latch::await);
+            victim.start("taking", queue::take);
+            Thread.sleep(1);
+            List<Thread> survivors = List.of(start("awaiting", latch::await), start("taking", queue::take));
+            Thread.sleep(1);
+            victim.kill();
+            Thread.sleep(1);
+            latch.countDown();
+            queue.add("job");
+            Thread.sleep(1);
+            assertThat(survivors).noneMatch(Thread::isAlive);
+        });
     }
 }

@@ -274,4 +274,43 @@ class ThreadsTest {
         }
         assertThat(probes).filteredOn(probe -> probe.startsWith("order-")).hasSizeGreaterThan(2);
     }
+
+    @Test
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral")
+    void shouldNotShareMonitorsOfClassesAndStringsBetweenProcesses() {
+        programs.passes(() -> {
+            Programs.Program locked = () -> {
+                Counter.pause(100, 1);
+                synchronized (Counter.class) {
+                    assertThat(Thread.holdsLock(Counter.class)).isTrue();
+                    Counter.class.wait(100);
+                }
+                synchronized ("order".concat("-1").intern()) {
+                    Thread.sleep(100);
+                }
+            };
+            Task other = scheduler().startProcess("app-2").start("main", locked::run);
+            assertThat(elapsedMs(() -> {
+                        locked.run();
+                        other.thread().join();
+                    }))
+                    .isEqualTo(300);
+        });
+    }
+
+    @Test
+    void shouldStartThreadWhileItsMonitorIsHeld() {
+        programs.passes(() -> {
+            CountDownLatch ran = new CountDownLatch(2);
+            Thread thread = new Thread(ran::countDown);
+            synchronized (thread) {
+                for (int i = 0; i < 5; i++) {
+                    start("bystander", Thread::yield);
+                }
+                thread.start();
+                ran.countDown();
+                assertThat(ran.await(1, TimeUnit.SECONDS)).isTrue();
+            }
+        });
+    }
 }

@@ -1,0 +1,44 @@
+package io.clusterjar.agent.internal.process;
+
+import io.clusterjar.runtime.simthread.SimThread;
+
+/** Ends the task of the calling thread. Any thread may call these methods. */
+public final class TaskExit {
+    private TaskExit() {}
+
+    static void runToEnd(SimThread.Body body) {
+        Task task = Task.running();
+        try {
+            body.run();
+        } catch (Throwable e) {
+            if (task != null) {
+                task.failWith(e);
+            }
+        } finally {
+            exit();
+        }
+    }
+
+    /** Ends the task, if there is one, and passes control on. */
+    public static void exit() {
+        Task task = Task.leave();
+        if (task != null) {
+            Scheduler scheduler = task.process().scheduler();
+            task.end();
+            scheduler.handoff().passTo(scheduler.next());
+            return;
+        }
+        task = Task.of(Thread.currentThread());
+        if (task != null && task.isAbandoned()) {
+            TaskLookup.remove(task);
+        }
+    }
+
+    /** Throws {@link KilledError} if the watchdog took control from the calling thread. */
+    public static void throwIfAbandoned() {
+        Task task = Task.of(Thread.currentThread());
+        if (task != null && task.isAbandoned()) {
+            throw new KilledError();
+        }
+    }
+}
