@@ -1,0 +1,248 @@
+package io.clusterjar.agent;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.Timeline;
+import io.clusterjar.simulation.Run;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
+
+class SimulatedApplicationTest {
+    @TempDir
+    Path directory;
+
+    static final class Idle implements Application {
+        static int starts;
+
+        @Override
+        public void start(Instance instance) {
+            starts++;
+        }
+    }
+
+    @SimulatedApplication(
+            value = Idle.class,
+            instances = 2,
+            deployment = DeploymentType.SENTINEL,
+            nodeTimeout = "2s",
+            password = "secret",
+            properties = "url=a=b",
+            seeds = "1..2")
+    void shouldStartWhatTheAnnotationDeclares(Instances all, Instance first, EmbeddedSentinel redis, TestInfo test) {
+        assertThat(all.all()).extracting(Instance::name).containsExactly("app-1", "app-2");
+        assertThat(first.call(() -> Idle.starts)).isEqualTo(1);
+        assertThat(first.properties()).isEqualTo(Map.of("url", "a=b"));
+        assertThat(first.redis().masterName()).contains(redis.masterNames().get(0));
+        assertThat(first.redis().nodes()).hasSize(3);
+        assertThat(first.redis().password()).contains("secret");
+        assertThat(test.getDisplayName()).isEqualTo("seed " + all.run().seed());
+        assertThat(directory).isDirectory();
+    }
+
+    @SimulatedApplication(value = Idle.class, deployment = DeploymentType.STANDALONE, seeds = "1..2")
+    void shouldRunAwaitilityInVirtualTime(Instance app, Run run) {
+        CompletableFuture<Boolean> slow = app.submit(() -> {
+            Thread.sleep(50_000);
+            return true;
+        });
+
+        await().atMost(ofSeconds(60)).pollInterval(ofSeconds(1)).until(slow::isDone);
+
+        assertThat(run.nowMs()).isBetween(50_000L, 52_000L);
+    }
+
+    /** Returns the exceptions of a class's tests and containers, in order. */
+    private List<Throwable> failures(Class<?> tests, String... settings) {
+        EngineTestKit.Builder engine = EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(tests))
+                .configurationParameter(Timeline.DIRECTORY_PROPERTY, directory.toString());
+        for (int i = 0; i < settings.length; i += 2) {
+            engine.configurationParameter(settings[i], settings[i + 1]);
+        }
+        return engine.execute().allEvents().finished().stream()
+                .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
+                .toList();
+    }
+
+    @Test
+    void shouldCallTheLifecycleMethodsInTheSimulation() {
+        assertThat(failures(Lifecycle.class)).singleElement().satisfies(failure -> {
+            assertThat(failure).hasMessageStartingWith("the test fails");
+            assertThat(failure.getSuppressed()[0]).hasMessage("[outer before, inner before, test, inner after] at 3s");
+        });
+    }
+
+    static class Lifecycle {
+        final List<String> calls = new ArrayList<>();
+
+        @BeforeEach
+        void before() throws InterruptedException {
+            Thread.sleep(3000);
+            calls.add("outer before");
+        }
+
+        @AfterEach
+        void after(Run run) {
+            throw new IllegalStateException(calls + " at " + run.nowMs() / 1000 + "s");
+        }
+
+        @Nested
+        class Inner {
+            @BeforeEach
+            void before(Instance app) {
+                calls.add(app.call(() -> "inner before"));
+            }
+
+            @SimulatedApplication(value = Idle.class, deployment = DeploymentType.STANDALONE, seeds = "1")
+            void test() {
+                calls.add("test");
+                throw new AssertionError("the test fails");
+            }
+
+            @AfterEach
+            void after() {
+                calls.add("inner after");
+            }
+        }
+    }
+
+    @Test
+    void shouldShrinkAndReplayAFailure() {
+        String report = failures(Restarts.class, "clusterjar.shrink", "true").get(0).getMessage();
+        String shrunk = report.substring(0, report.indexOf("before shrinking:"));
+        String line = shrunk.lines()
+                .filter(text -> text.contains("clusterjar-replay:"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(report).contains("-Dclusterjar.seed=1").doesNotContain("nondeterministic");
+        assertThat(shrunk).contains("from 3 faults", "crash client(app-1)").doesNotContain("pause");
+        assertThat(directory).isDirectoryRecursivelyContaining("glob:**-seed-1-shrunk.html");
+        assertThat(failures(Restarts.class, "clusterjar.replay", line.strip()))
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageStartingWith("expected: <1> but was: <2>"));
+    }
+
+    static class Restarts {
+        int calls;
+
+        @SimulatedApplication(
+                value = Idle.class,
+                deployment = DeploymentType.STANDALONE,
+                faults = "@1s+1s pause client(app-1); @3s+1s crash client(app-1); @5s+1s pause node-1",
+                seeds = "1")
+        void test(Instances instances) {
+            assertEquals(1, ++calls, "Each run has a new test object");
+            instances.awaitRecovery();
+            assertEquals(1, instances.any().incarnation());
+        }
+    }
+
+    @Test
+    void shouldReportFailuresWithoutClassesOfTheRun() throws Exception {
+        List<Throwable> failures = failures(Outcomes.class);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+            out.writeObject(failures);
+        }
+
+        assertThat(new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject())
+                .hasToString(failures.toString());
+        assertThat(failures.get(0)).isInstanceOf(TestAbortedException.class);
+        assertThat(((AssertionFailedError) failures.get(1)).getActual().getValue())
+                .isEqualTo("Price[cents=2]");
+        assertThat(failures.get(2).toString()).isEqualTo(Outcomes.Declined.class.getName() + ": declined");
+        assertThat(failures.get(2)).hasStackTraceContaining("-Dclusterjar.seed=3");
+    }
+
+    static class Outcomes {
+        record Price(int cents) implements Serializable {}
+
+        @SuppressWarnings("serial") // Its field is deliberately not serializable.
+        static class Declined extends RuntimeException {
+            final Object connection = new Object();
+
+            Declined() {
+                super("declined");
+            }
+        }
+
+        @SimulatedApplication(value = Idle.class, deployment = DeploymentType.STANDALONE, seeds = "1..3")
+        void test(Run run) {
+            assumeTrue(run.seed() > 1);
+            assertThat(new Price((int) run.seed())).isEqualTo(new Price(3));
+            throw new Declined();
+        }
+    }
+
+    @Test
+    void shouldRefuseWhatWouldHaveNoEffect() {
+        assertThat(failures(StaticSetUp.class))
+                .singleElement()
+                .asString()
+                .contains("@BeforeAll method setUp() would have no effect");
+        assertThat(failures(ConstructorParameter.class))
+                .singleElement()
+                .asString()
+                .contains("the constructor of ConstructorParameter must have no parameters");
+        assertThat(failures(BadAttributes.class))
+                .map(Throwable::getMessage)
+                .containsExactlyInAnyOrder(
+                        "@SimulatedApplication on BadAttributes.property(): properties=\"a\" must be name=value",
+                        "@SimulatedApplication on BadAttributes.masters(): masters does not apply to a Sentinel"
+                                + " deployment",
+                        "@SimulatedApplication on BadAttributes.timeout(): nodeTimeout does not apply to a standalone"
+                                + " deployment");
+    }
+
+    static class StaticSetUp {
+        @BeforeAll
+        static void setUp() {}
+
+        @SimulatedApplication(Idle.class)
+        void test() {}
+    }
+
+    static class ConstructorParameter {
+        ConstructorParameter(TestInfo test) {}
+
+        @SimulatedApplication(Idle.class)
+        void test() {}
+    }
+
+    static class BadAttributes {
+        @SimulatedApplication(value = Idle.class, properties = "a")
+        void property() {}
+
+        @SimulatedApplication(value = Idle.class, deployment = DeploymentType.SENTINEL, masters = 2)
+        void masters() {}
+
+        @SimulatedApplication(value = Idle.class, deployment = DeploymentType.STANDALONE, nodeTimeout = "1s")
+        void timeout() {}
+    }
+}
