@@ -133,7 +133,8 @@ class SimulatedApplicationTest {
 
     @Test
     void shouldShrinkAndReplayAFailure() {
-        String report = failures(Restarts.class, "clusterjar.shrink", "true").get(0).getMessage();
+        String report =
+                failures(Restarts.class, "clusterjar.shrink", "true").get(0).getMessage();
         String shrunk = report.substring(0, report.indexOf("before shrinking:"));
         String line = shrunk.lines()
                 .filter(text -> text.contains("clusterjar-replay:"))

@@ -69,7 +69,12 @@ class SpringApplicationTest {
     }
 
     @Tag("slow")
-    @SimulatedApplication(value = Shop.class, instances = 2, imports = Fakes.class, deployment = STANDALONE, seeds = "1")
+    @SimulatedApplication(
+            value = Shop.class,
+            instances = 2,
+            imports = Fakes.class,
+            deployment = STANDALONE,
+            seeds = "1")
     void shouldRunLettuceOnAStandaloneServer(Instances shop) {
         assertFeaturesWork(shop);
     }

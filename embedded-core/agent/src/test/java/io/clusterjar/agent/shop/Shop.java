@@ -40,7 +40,8 @@ public class Shop {
     RedisMessageListenerContainer redisMessageListenerContainer(RedisConnectionFactory factory, News news) {
         RedisMessageListenerContainer container = new RedisMessageListenerContainer();
         container.setConnectionFactory(factory);
-        container.addMessageListener((message, pattern) -> news.heard.add(message.toString()), new ChannelTopic("news"));
+        container.addMessageListener(
+                (message, pattern) -> news.heard.add(message.toString()), new ChannelTopic("news"));
         return container;
     }
 
