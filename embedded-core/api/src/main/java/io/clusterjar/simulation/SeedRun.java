@@ -294,6 +294,7 @@ final class SeedRun implements Run, DeploymentListener {
         if (violation == null) {
             violation = found;
             violatedNs = runtime.time().nowNs();
+            Handles.deployment(deployment).allInstances().forEach(instance -> instance.onViolation(found.toString()));
         }
     }
 

@@ -43,9 +43,20 @@ public final class FakeApp implements AppWorkload {
         ended++;
     }
 
+    /** Fails the run as if a thread of this instance did. */
+    public static void failIn(Run run, String instance, String invariant, String message) {
+        run.shared(StringBuilder.class, StringBuilder::new).append(instance);
+        run.fail(invariant, message);
+    }
+
     private record LoggingProcess(Run run, String name, List<String> calls) implements AppProcess {
         private void log(String call) {
             calls.add(run.nowMs() + " " + name + " " + call);
+        }
+
+        @Override
+        public boolean ownsCurrentThread() {
+            return name.contentEquals(run.shared(StringBuilder.class, StringBuilder::new));
         }
 
         @Override

@@ -120,15 +120,16 @@ class InstanceFaultsTest {
         Simulation simulation = STANDALONE
                 .faults(FaultPlan.parse(
                         "@1s+1s crash client(app-1); @3s+1m pause client(app-2); @3s+1m skew client(app-1) offset=5s"))
-                .workload(new FakeApp(run -> run.schedule(ofSeconds(5), () -> {
-                    first(run).failed("charged twice");
-                    run.fail("charges", "charged twice");
-                })));
+                .workload(new FakeApp(run ->
+                        run.schedule(ofSeconds(5), () -> FakeApp.failIn(run, "app-1", "charges", "charged twice"))));
 
         SeedResult result = simulation.runSeed(1);
 
         assertThat(result.report())
-                .contains("instances:", "app-1 running restarts 1 skew 5s last error: charged twice", "app-2 paused");
+                .contains(
+                        "instances:",
+                        "app-1 running restarts 1 skew 5s last error: charges: charged twice",
+                        "app-2 paused");
         List<String> lines = simulation.timelineOf(result).jsonLines().lines().toList();
         for (String kind : List.of("started", "crashed", "clock-skewed", "node-fault", "violation")) {
             assertThat(lines).anyMatch(line -> line.contains("\"kind\":\"" + kind + '"') && line.contains("\"app-1\""));

@@ -4,7 +4,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.access.AppWorkload;
 import io.clusterjar.simulation.FakeApp;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
@@ -28,10 +27,8 @@ class InstanceLaneTest {
                         @5s+4s pause client(app-2)
                         @6s+3s isolate client(app-1)
                         """))
-                .workload(new FakeApp(run -> run.schedule(ofSeconds(11), () -> {
-                    AppWorkload.instancesOf(run).named("app-2").failed("two instances hold the lock");
-                    run.fail("lock", "two instances hold the lock");
-                })));
+                .workload(new FakeApp(run -> run.schedule(
+                        ofSeconds(11), () -> FakeApp.failIn(run, "app-2", "lock", "two instances hold the lock"))));
         String page = simulation.timelineOf(simulation.runSeed(1)).html();
 
         Browser.Page shown = Browser.orSkip(directory).open(page, """

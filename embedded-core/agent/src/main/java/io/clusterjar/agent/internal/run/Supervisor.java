@@ -3,6 +3,7 @@ package io.clusterjar.agent.internal.run;
 import io.clusterjar.access.AppWorkload;
 import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.internal.process.SimProcess;
+import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.app.AppProcess;
 import io.clusterjar.simulation.Run;
@@ -79,7 +80,6 @@ final class Supervisor implements AppProcess {
             created.launch(application.spec(), application.loader(), instance);
         } catch (Exception e) {
             if (!(wasDisturbed || hasFaultBegun()) || hasFailedTooLong()) {
-                state.failed("start-up failed: " + e);
                 throw e;
             }
             run.reached("start-up-failed");
@@ -107,6 +107,12 @@ final class Supervisor implements AppProcess {
             failingSinceMs = run.nowMs();
         }
         return run.nowMs() - failingSinceMs >= RETRY_LIMIT_MS;
+    }
+
+    @Override
+    public boolean ownsCurrentThread() {
+        Task current = Task.running();
+        return current != null && current.process() == process;
     }
 
     @Override

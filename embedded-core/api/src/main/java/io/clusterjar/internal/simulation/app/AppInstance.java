@@ -5,6 +5,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.report.ReportText;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class AppInstance {
     /** The time after which a process that has exited is restarted, as a supervisor would do. */
     public static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+
+    private static final int MAX_ERROR_CHARS = 300;
 
     /** The state of the process. */
     public enum State {
@@ -149,8 +152,8 @@ public final class AppInstance {
     public void exited(String reason) {
         if (state != State.DOWN && !detached) {
             forget(Kind.PAUSE);
-            lastError = reason;
-            enter(State.DOWN, EventKind.FAILED, reason);
+            lastError = summary(reason);
+            enter(State.DOWN, EventKind.FAILED, lastError);
             int restartsAtExit = restarts;
             runtime.after(RESTART_DELAY, () -> {
                 if (restarts == restartsAtExit && !detached) {
@@ -160,10 +163,12 @@ public final class AppInstance {
         }
     }
 
-    /** Marks a failure of this instance in the timeline and the report. The caller fails the run. */
-    public void failed(String message) {
-        lastError = message;
-        recorder.record(EventKind.VIOLATION, lane, null, message);
+    /** Marks the run's violation on this instance in the timeline and the report, if one of its threads found it. */
+    public void onViolation(String message) {
+        if (process.ownsCurrentThread()) {
+            lastError = summary(message);
+            recorder.record(EventKind.VIOLATION, lane, null, lastError);
+        }
     }
 
     /** Records that the workload ends the process for good, and stops calling it. */
@@ -190,11 +195,11 @@ public final class AppInstance {
                 }
                 + (restarts == 0 ? "" : " restarts " + restarts)
                 + (skew.isZero() ? "" : " skew " + Durations.format(skew))
-                + lastError
-                        .lines()
-                        .findFirst()
-                        .map(line -> " last error: " + line)
-                        .orElse("");
+                + (lastError.isEmpty() ? "" : " last error: " + lastError);
+    }
+
+    private static String summary(String error) {
+        return ReportText.truncate(error.lines().findFirst().orElse(""), MAX_ERROR_CHARS);
     }
 
     private void enter(State next, EventKind event, String text) {

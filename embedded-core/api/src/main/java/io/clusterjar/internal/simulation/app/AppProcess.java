@@ -21,4 +21,7 @@ public interface AppProcess {
 
     /** Sets the offset of the wall clock, in any state. It also applies to later incarnations. */
     void skew(Duration offset);
+
+    /** Returns true if the calling thread belongs to this process. */
+    boolean ownsCurrentThread();
 }
