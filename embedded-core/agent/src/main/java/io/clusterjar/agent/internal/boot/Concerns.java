@@ -1,6 +1,7 @@
 package io.clusterjar.agent.internal.boot;
 
 import io.clusterjar.agent.internal.entropy.EntropyRules;
+import io.clusterjar.agent.internal.loader.Finalizers;
 import io.clusterjar.agent.internal.loader.Outside;
 import io.clusterjar.agent.internal.loader.ProcessExit;
 import io.clusterjar.agent.internal.loader.SystemProperties;
@@ -35,6 +36,7 @@ final class Concerns {
         // System properties, exit and static initializers
         SystemProperties.register(rules);
         ProcessExit.register(rules);
+        Finalizers.register(rules);
         Outside.register(rules);
 
         return rules;
