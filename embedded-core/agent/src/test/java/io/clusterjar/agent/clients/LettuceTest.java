@@ -1,0 +1,161 @@
+package io.clusterjar.agent.clients;
+
+import static io.clusterjar.agent.DeploymentType.CLUSTER;
+import static io.clusterjar.agent.clients.Deployments.assertPassed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.LostWrite;
+import io.clusterjar.agent.Application;
+import io.clusterjar.agent.ApplicationWorkload;
+import io.clusterjar.agent.DeploymentType;
+import io.clusterjar.agent.Instance;
+import io.clusterjar.simulation.Run;
+import io.clusterjar.simulation.SeedResult;
+import io.clusterjar.simulation.Simulation;
+import io.clusterjar.simulation.plan.FaultPlan;
+import io.lettuce.core.RedisCommandTimeoutException;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.lettuce.core.cluster.api.sync.RedisClusterCommands;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Also runs with Lettuce 6.8 and Netty 4.1. */
+class LettuceTest {
+    private static final ApplicationWorkload COUNTER = ApplicationWorkload.of(LettuceApp.class);
+
+    private static StatefulRedisClusterConnection<String, String> connect(Instance instance) {
+        LettuceApp.silenceLogs();
+        return RedisClusterClient.create(LettuceApp.uris(instance.redis(), RedisURI.DEFAULT_TIMEOUT_DURATION))
+                .connect();
+    }
+
+    private static Simulation simulate(Class<? extends Application> application, Duration duration) {
+        return Deployments.of(CLUSTER).duration(duration).workload(ApplicationWorkload.of(application));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLUSTER, sync", "SENTINEL, async", "STANDALONE, reactive"})
+    void shouldRecoverWhenTheMasterCrashes(DeploymentType type, String api) {
+        Deployments.assertRecovers(type, COUNTER.property(LettuceApp.API, api));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({
+        "CLUSTER, async", "CLUSTER, reactive",
+        "SENTINEL, sync", "SENTINEL, reactive",
+        "STANDALONE, sync", "STANDALONE, async"
+    })
+    void shouldRecoverWithTheOtherApis(DeploymentType type, String api) {
+        shouldRecoverWhenTheMasterCrashes(type, api);
+    }
+
+    @Test
+    void shouldConnectToAnnouncedHostNames() {
+        Deployments.assertUsesHostNames(COUNTER);
+    }
+
+    /** Makes four attempts with the default timeout of 60 s. */
+    public static final class Retrying implements Application {
+        @Override
+        public void start(Instance instance) throws InterruptedException {
+            RedisClusterCommands<String, String> redis = connect(instance).sync();
+            redis.get("b");
+            Thread.sleep(2_000);
+
+            long startNs = System.nanoTime();
+            int attempts = 0;
+            for (boolean done = false; !done && attempts < 4; attempts++) {
+                try {
+                    done = redis.incr("b") > 0;
+                } catch (RedisCommandTimeoutException e) {
+                    assertThat(e).hasMessageContaining("1 minute");
+                }
+            }
+            instance.run().reached(attempts + " attempts in " + Duration.ofNanos(System.nanoTime() - startNs));
+        }
+    }
+
+    @Test
+    void shouldSpendExactlyFourMinutesOnFourAttemptsWhenPartitioned() {
+        Simulation simulation = simulate(Retrying.class, Duration.ofSeconds(245));
+
+        for (long seed = 1; seed <= 3; seed++) {
+            SeedResult result = simulation.runSeed(seed, FaultPlan.parse("@1s+244s isolate client(app-1)"));
+
+            assertPassed(result);
+            assertThat(result.probes()).contains("4 attempts in PT4M");
+        }
+    }
+
+    /** Gives up on three increments while their master is down. */
+    public static final class GivingUp implements Application {
+        @Override
+        public void start(Instance instance) throws InterruptedException {
+            StatefulRedisClusterConnection<String, String> connection = connect(instance);
+            connection.setTimeout(Duration.ofMillis(300));
+            connection.sync().incr("b");
+            Thread.sleep(1_500);
+            for (int i = 0; i < 3; i++) {
+                assertThatThrownBy(() -> connection.sync().incr("b")).isInstanceOf(RedisCommandTimeoutException.class);
+            }
+
+            Thread.sleep(10_000);
+            instance.run()
+                    .reached("before the restart: " + connect(instance).sync().get("b"));
+            Thread.sleep(40_000);
+            instance.run()
+                    .reached("after the restart: " + connect(instance).sync().get("b"));
+        }
+    }
+
+    @Test
+    void shouldExecuteTimedOutCommandsWhenTheirNodeReturns() {
+        SeedResult result =
+                simulate(GivingUp.class, Duration.ofMinutes(1)).runSeed(1, FaultPlan.parse("@1s+15s crash master(b)"));
+
+        assertPassed(result);
+        assertThat(result.probes()).contains("before the restart: 1", "after the restart: 4");
+    }
+
+    /** Writes to a master that is cut off from the other nodes. */
+    public static final class WritingToMinority implements Application {
+        @Override
+        public void start(Instance instance) throws InterruptedException {
+            Run run = instance.run();
+            RedisClusterCommands<String, String> redis = connect(instance).sync();
+            redis.set("b", "replicated");
+            Thread.sleep(1_500);
+            redis.set("b", "lost");
+
+            run.await(run::isOver, run.duration());
+            run.deployment().await().fastForward().converged();
+            for (LostWrite write : run.deployment().lostWrites()) {
+                run.reached(write.client() + " lost " + write.request());
+            }
+        }
+    }
+
+    @Test
+    void shouldAttributeALostWriteToItsInstance() {
+        SeedResult result = Simulation.of(EmbeddedCluster.builder()
+                        .replicas(1)
+                        .nodeTimeout(Duration.ofSeconds(2))
+                        .recordRequests(true))
+                .duration(Duration.ofSeconds(15))
+                .workload(ApplicationWorkload.of(WritingToMinority.class))
+                .runSeed(1, FaultPlan.parse("@1s+10s isolate master(b),client(app-1)"));
+
+        assertPassed(result);
+        assertThat(result.probes())
+                .filteredOn(probe -> probe.contains(" lost "))
+                .containsExactly("app-1 lost SET b lost");
+    }
+}
