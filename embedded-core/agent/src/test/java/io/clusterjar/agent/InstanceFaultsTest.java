@@ -169,6 +169,7 @@ class InstanceFaultsTest {
             } catch (RedisException e) {
                 run.reached("unreachable");
             }
+            client.shutdown();
         }
     }
 
