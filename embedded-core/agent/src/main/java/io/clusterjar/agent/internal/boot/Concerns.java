@@ -4,6 +4,7 @@ import io.clusterjar.agent.internal.entropy.EntropyRules;
 import io.clusterjar.agent.internal.loader.Finalizers;
 import io.clusterjar.agent.internal.loader.Outside;
 import io.clusterjar.agent.internal.loader.ProcessExit;
+import io.clusterjar.agent.internal.loader.RegionalDefaults;
 import io.clusterjar.agent.internal.loader.SystemProperties;
 import io.clusterjar.agent.internal.net.NetworkRules;
 import io.clusterjar.agent.internal.rewrite.Rules;
@@ -35,6 +36,7 @@ final class Concerns {
 
         // System properties, exit and static initializers
         SystemProperties.register(rules);
+        RegionalDefaults.register(rules);
         ProcessExit.register(rules);
         Finalizers.register(rules);
         Outside.register(rules);
