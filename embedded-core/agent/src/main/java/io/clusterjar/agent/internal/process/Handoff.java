@@ -94,12 +94,18 @@ final class Handoff {
             Task task = running;
             if (task != null && System.nanoTime() - polledNs >= POLL_NS) {
                 polledNs = System.nanoTime();
-                watchdog = watchdog == null ? new Watchdog(threads.stuckLimits(), tasks) : watchdog;
+                if (watchdog == null) {
+                    watchdog = new Watchdog(threads.stuckLimits(), tasks);
+                    TaskLookup.addSuspects(1);
+                }
                 String reason = watchdog.poll(task, switches);
                 if (reason != null) {
                     abandon(task, reason);
                 }
             }
+        }
+        if (watchdog != null) {
+            TaskLookup.addSuspects(-1);
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -129,7 +135,7 @@ final class Handoff {
         try {
             JdkThreads.start(task.thread(), scheduler.monitors().holder(task.thread()) != null);
         } catch (OutOfMemoryError e) {
-            task.abandon();
+            task.end();
             scheduler.fail(new SimThreadStuckException(task.describe("could not start: " + e.getMessage())));
             passTo(null);
         }
@@ -161,6 +167,7 @@ final class Handoff {
     private void abandon(Task task, String reason) {
         SimThreadStuckException failure = new SimThreadStuckException(task.describe(reason));
         clean = false;
+        TaskLookup.addSuspects(1);
         task.abandon();
         threads.setRunning(null);
         running = null;

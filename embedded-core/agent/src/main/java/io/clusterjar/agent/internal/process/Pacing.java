@@ -2,7 +2,7 @@ package io.clusterjar.agent.internal.process;
 
 /**
  * Counts what a task does without blocking. A task that polls sleeps for increasing periods, so that virtual time
- * passes. A task that only loops fails the run. The counts depend on the code alone, not on the machine.
+ * passes. A task that only loops fails the run. Neither class loading nor a loaded machine adds to the counts.
  */
 public final class Pacing {
     private static final int FREE_POLLS = 64;
@@ -32,10 +32,18 @@ public final class Pacing {
         }
     }
 
+    /**
+     * Returns true if loops should be counted. That would slow down tight loops, so it begins only when some task has
+     * kept control for one poll of the watchdog. Any thread may call this method.
+     */
+    public static boolean countsLoops() {
+        return TaskLookup.hasSuspects();
+    }
+
     /** Counts one backward jump in application code. */
     public void onLoopIteration() {
         if (--loopIterationsLeft < 0) {
-            throw task.fail("is spinning: it ran "
+            throw task.fail("is spinning: it ran more than "
                     + task.process().scheduler().limits().loopIterations()
                     + " loop iterations without blocking, so no other thread can run. Block in the loop, or call"
                     + " Thread.onSpinWait()");

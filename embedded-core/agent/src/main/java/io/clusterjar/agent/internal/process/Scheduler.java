@@ -31,7 +31,7 @@ public final class Scheduler {
      */
     public record Limits(int loopIterations, int switches) {}
 
-    private static final Limits DEFAULT_LIMITS = new Limits(500_000_000, 500_000);
+    private static final Limits DEFAULT_LIMITS = new Limits(200_000_000, 500_000);
 
     private final Run run;
     private final VirtualTimeRuntime runtime;

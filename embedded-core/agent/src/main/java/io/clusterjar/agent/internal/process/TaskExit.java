@@ -31,6 +31,7 @@ public final class TaskExit {
         task = Task.of(Thread.currentThread());
         if (task != null && task.isAbandoned()) {
             TaskLookup.remove(task);
+            TaskLookup.addSuspects(-1);
         }
     }
 

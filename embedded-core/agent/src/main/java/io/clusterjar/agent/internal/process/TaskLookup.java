@@ -16,7 +16,18 @@ final class TaskLookup {
     /** One element per run in progress. Copied on write. */
     private static volatile Handoff[] runs = new Handoff[0];
 
+    /** The number of slow dispatches and abandoned threads in this JVM. */
+    private static volatile int suspects;
+
     private TaskLookup() {}
+
+    static boolean hasSuspects() {
+        return suspects > 0;
+    }
+
+    static synchronized void addSuspects(int count) {
+        suspects += count;
+    }
 
     static boolean isActive() {
         return runs.length > 0;

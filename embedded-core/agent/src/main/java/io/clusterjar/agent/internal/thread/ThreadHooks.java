@@ -1,5 +1,6 @@
 package io.clusterjar.agent.internal.thread;
 
+import io.clusterjar.agent.internal.process.Pacing;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.agent.internal.process.TaskExit;
 import java.lang.Thread.UncaughtExceptionHandler;
@@ -136,6 +137,12 @@ public final class ThreadHooks {
 
     /** Called before a backward jump. */
     public static void onLoop() {
+        if (Pacing.countsLoops()) {
+            countLoop();
+        }
+    }
+
+    private static void countLoop() {
         Task task = Task.running();
         if (task == null) {
             TaskExit.throwIfAbandoned();
