@@ -27,7 +27,7 @@ public final class EntropyRules {
 
     private EntropyRules() {}
 
-    /** Adds the rules. Their visitor must follow the one that turns synchronized methods into blocks. */
+    /** Adds the rules. Their visitor must follow the one that splits synchronized methods. */
     public static void register(Rules rules) {
         ObjectHeaders.verify();
         linkHooks();
@@ -35,6 +35,7 @@ public final class EntropyRules {
         Rules.VisitorFactory visitor = (next, context) -> new EntropyVisitor(next, context, hooks);
         rules.visitApplication(visitor);
         rules.visitJdk(visitor, HASHING_JDK_CLASSES);
+        registerTableSizes(rules);
         registerGenerators(rules);
         registerHost(rules);
     }
@@ -44,6 +45,14 @@ public final class EntropyRules {
         OrderHooks.beforeHash(new Object());
         OrderHooks.beforeHash(EntropyRules.class);
         OrderHooks.beforeShare(new Random(), 0);
+    }
+
+    private static void registerTableSizes(Rules rules) {
+        Class<?> hooks = TableSizeHooks.class;
+        rules.onEntry("java/util/HashMap.putMapEntries(Ljava/util/Map;Z)V", hooks, "beforePutAll");
+        rules.redirect("java/util/HashSet.addAll(Ljava/util/Collection;)Z", hooks, "addAll")
+                .onlyInJdk("java/util/HashSet");
+        rules.skipIf("java/util/concurrent/ConcurrentHashMap.putAll(Ljava/util/Map;)V", hooks, "putAll");
     }
 
     private static void registerGenerators(Rules rules) {

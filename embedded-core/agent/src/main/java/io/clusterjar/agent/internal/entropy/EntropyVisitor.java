@@ -1,5 +1,7 @@
 package io.clusterjar.agent.internal.entropy;
 
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.DUP;
@@ -9,6 +11,7 @@ import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.RETURN;
 
 import io.clusterjar.agent.internal.rewrite.ClassContext;
+import io.clusterjar.agent.internal.rewrite.ClassInfo;
 import io.clusterjar.agent.internal.rewrite.Hook;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import java.util.Set;
@@ -53,7 +56,14 @@ final class EntropyVisitor extends ClassVisitor {
     public MethodVisitor visitMethod(
             int access, String name, String descriptor, @Nullable String signature, String @Nullable [] thrown) {
         MethodVisitor next = super.visitMethod(access, name, descriptor, signature, thrown);
-        return context.inJdk() ? new JdkMethod(next, name) : new ApplicationMethod(next, name);
+        return context.inJdk() ? new JdkMethod(next, name) : new ApplicationMethod(next, name, descriptor);
+    }
+
+    /** Returns true for a method that now only calls its synchronized body. */
+    private boolean locksReceiver(String signature) {
+        ClassInfo original = context.hierarchy().find(context.name());
+        int access = original == null ? 0 : original.methods().getOrDefault(signature, 0);
+        return (access & (ACC_SYNCHRONIZED | ACC_STATIC)) == ACC_SYNCHRONIZED;
     }
 
     private class HashingMethod extends MethodVisitor {
@@ -113,16 +123,27 @@ final class EntropyVisitor extends ClassVisitor {
 
     private final class ApplicationMethod extends HashingMethod {
 
-        ApplicationMethod(MethodVisitor next, String method) {
+        private final String signature;
+
+        ApplicationMethod(MethodVisitor next, String method, String descriptor) {
             super(next, method);
+            signature = method + descriptor;
+        }
+
+        @Override
+        public void visitCode() {
+            super.visitCode();
+            if (locksReceiver(signature)) {
+                mv.visitVarInsn(ALOAD, 0);
+                beforeLock();
+            }
         }
 
         @Override
         public void visitInsn(int opcode) {
             if (opcode == MONITORENTER) {
                 mv.visitInsn(DUP);
-                mv.visitLdcInsn(context.name().hashCode());
-                call(hooks.lock());
+                beforeLock();
             }
             super.visitInsn(opcode);
         }
@@ -155,6 +176,11 @@ final class EntropyVisitor extends ClassVisitor {
         private boolean draws(String owner, String name) {
             return owner.startsWith("java/")
                     && (owner.contains("Random") ? !name.equals("current") : STATIC_DRAWS.contains(owner + "." + name));
+        }
+
+        private void beforeLock() {
+            mv.visitLdcInsn(context.name().hashCode());
+            call(hooks.lock());
         }
 
         private void setCaller(int caller) {

@@ -16,6 +16,9 @@ final class JdkUnsafe {
     private static final MethodHandle GET_LONG = find("getLong", methodType(long.class, Object.class, long.class));
     private static final MethodHandle SWAP_LONG =
             find("compareAndSetLong", methodType(boolean.class, Object.class, long.class, long.class, long.class));
+    private static final MethodHandle GET_INT = find("getInt", methodType(int.class, Object.class, long.class));
+    private static final MethodHandle PUT_INT =
+            find("putInt", methodType(void.class, Object.class, long.class, int.class));
     private static final MethodHandle GET = find("getReference", methodType(Object.class, Object.class, long.class));
     private static final MethodHandle PUT =
             find("putReference", methodType(void.class, Object.class, long.class, Object.class));
@@ -43,6 +46,22 @@ final class JdkUnsafe {
     static boolean compareAndSetLong(Object object, long offset, long expected, long value) {
         try {
             return (boolean) SWAP_LONG.invokeExact(object, offset, expected, value);
+        } catch (Throwable e) {
+            throw asError(e);
+        }
+    }
+
+    static int getInt(Object object, long offset) {
+        try {
+            return (int) GET_INT.invokeExact(object, offset);
+        } catch (Throwable e) {
+            throw asError(e);
+        }
+    }
+
+    static void putInt(Object object, long offset, int value) {
+        try {
+            PUT_INT.invokeExact(object, offset, value);
         } catch (Throwable e) {
             throw asError(e);
         }

@@ -46,9 +46,13 @@ public final class StaticsVisitor extends ClassVisitor {
         this.outline = selection.perProcess(className);
     }
 
-    /** Adds this visitor to the rules. It skips class files that are too old to contain a class constant. */
+    /** Adds the rules of this package. They skip class files that are too old to contain a class constant. */
     public static void register(Rules rules) {
         rules.visitApplication((next, context) -> context.version() < V1_5 ? next : new StaticsVisitor(next, context));
+        rules.redirect(
+                "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;",
+                MBeanHooks.class,
+                "platformServer");
     }
 
     @Override

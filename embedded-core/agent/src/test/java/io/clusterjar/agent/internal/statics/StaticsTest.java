@@ -8,6 +8,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import javax.management.timer.Timer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +44,7 @@ class StaticsTest {
                 "reflection | [10, 10.0, 21, text]",
                 "failedInitializer | [ExceptionInInitializerError, NoClassDefFoundError]",
                 "blockingInitializer | [ready, ready]",
+                "mbeans | [false, true]",
                 "libraryCounter | group-0x1"
             })
     void shouldStartAfreshInEachProcessAndRun(String method, String expected) {
@@ -238,6 +244,14 @@ class StaticsTest {
 
         static Object libraryCounter() {
             return new DefaultChannelGroup(GlobalEventExecutor.INSTANCE).name();
+        }
+
+        static Object mbeans() throws JMException {
+            ObjectName name = new ObjectName("test:type=Timer");
+            MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+            boolean registered = server.isRegistered(name);
+            server.registerMBean(new Timer(), name);
+            return List.of(registered, server.isRegistered(new ObjectName(ManagementFactory.RUNTIME_MXBEAN_NAME)));
         }
 
         static Object serialVersion() {
