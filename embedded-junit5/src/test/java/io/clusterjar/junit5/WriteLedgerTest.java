@@ -44,6 +44,27 @@ class WriteLedgerTest {
         });
     }
 
+    /** The fast clock has the effect of a JVM that stalls while the ledger starts. */
+    @Test
+    void shouldExcuseALossWhenTimePassedWhileTheLedgerStarted(
+            EmbeddedCluster cluster, @Master("cart") ClusterNode old) {
+        Fault fast = cluster.clock().speed(10_000);
+        WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+        fast.close();
+
+        Fault frozen = cluster.clock().freeze();
+        Fault cut = cluster.network().isolate(old);
+        ledger.add("cart", "gift", () -> old.execute("SADD", "cart", "gift"));
+        frozen.close();
+        cluster.await().fastForward().masterOf("cart").isNot(old);
+        cut.close();
+        cluster.await().fastForward().converged();
+
+        LossReport report = ledger.report();
+        assertThat(report.lost()).hasSize(1);
+        assertThat(report.inexcusable()).isEmpty();
+    }
+
     @Test
     void shouldNotExcuseWritesDeletedOutsideTheLedger(EmbeddedCluster cluster, RedisClusterClient jedis) {
         WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);

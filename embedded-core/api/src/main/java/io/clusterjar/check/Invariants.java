@@ -2,6 +2,7 @@ package io.clusterjar.check;
 
 import io.clusterjar.access.Handles;
 import io.clusterjar.internal.check.LostWritesCheck;
+import io.clusterjar.internal.deployment.Deployment;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -205,8 +206,9 @@ public final class Invariants {
     public static Invariant lostWritesAreExcused(LossContract contract) {
         Objects.requireNonNull(contract, "contract");
         return new Named(LostWritesCheck.NAME, scene -> {
-            LostWritesCheck check = new LostWritesCheck(
-                    Handles.deployment(scene.deployment()), scene.history(), scene.nowMs(), contract);
+            Deployment deployment = Handles.deployment(scene.deployment());
+            long startNs = LostWritesCheck.startNsOf(deployment, scene::nowMs);
+            LostWritesCheck check = new LostWritesCheck(deployment, scene.history(), startNs, contract);
             return new Invariant.Watch() {
                 @Override
                 public void atEnd() {

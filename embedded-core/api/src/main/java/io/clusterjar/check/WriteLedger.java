@@ -39,10 +39,10 @@ public final class WriteLedger {
     private final History history;
     private final LostWritesCheck losses;
 
-    private WriteLedger(RedisDeployment deployment, History history, long nowMs, LossContract contract) {
+    private WriteLedger(RedisDeployment deployment, History history, long startNs, LossContract contract) {
         this.deployment = deployment;
         this.history = history;
-        this.losses = new LostWritesCheck(Handles.deployment(deployment), history, nowMs, contract);
+        this.losses = new LostWritesCheck(Handles.deployment(deployment), history, startNs, contract);
     }
 
     /**
@@ -57,7 +57,7 @@ public final class WriteLedger {
         Objects.requireNonNull(deployment, "deployment");
         LongSupplier nowNs = Handles.deployment(deployment).launcher().runtime().time()::nowNs;
         long startNs = nowNs.getAsLong();
-        return new WriteLedger(deployment, new History(() -> nowNs.getAsLong() - startNs), 0, contract);
+        return new WriteLedger(deployment, new History(() -> nowNs.getAsLong() - startNs), startNs, contract);
     }
 
     /**
@@ -70,7 +70,8 @@ public final class WriteLedger {
     public static WriteLedger of(Scene scene, LossContract contract) {
         Objects.requireNonNull(contract, "contract");
         Objects.requireNonNull(scene, "scene");
-        return new WriteLedger(scene.deployment(), scene.history(), scene.nowMs(), contract);
+        long startNs = LostWritesCheck.startNsOf(Handles.deployment(scene.deployment()), scene::nowMs);
+        return new WriteLedger(scene.deployment(), scene.history(), startNs, contract);
     }
 
     /**

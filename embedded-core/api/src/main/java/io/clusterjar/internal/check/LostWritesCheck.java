@@ -18,20 +18,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Reads back the keys of a {@link History}, and has the {@link LossAudit} explain the writes that are missing. */
 public final class LostWritesCheck {
     public static final String NAME = "lost-writes-are-excused";
 
+    private static final int CLOCK_READINGS = 3;
+
     private final Deployment deployment;
     private final History history;
     private final LossAudit audit;
 
-    /** Starts checking the writes of a history whose clock now shows {@code nowMs}. */
-    public LostWritesCheck(Deployment deployment, History history, long nowMs, LossContract contract) {
+    /** Starts checking the writes of a history whose clock shows 0 at the base time {@code startNs}. */
+    public LostWritesCheck(Deployment deployment, History history, long startNs, LossContract contract) {
         this.deployment = deployment;
         this.history = history;
-        audit = new LossAudit(deployment, contract, TimeUnit.MILLISECONDS.toNanos(nowMs));
+        audit = new LossAudit(deployment, contract, startNs);
+    }
+
+    /**
+     * Returns the base time at which a clock showed 0. A stall between reading the two clocks makes the result too
+     * early, so this takes the latest of several.
+     */
+    public static long startNsOf(Deployment deployment, LongSupplier clockMs) {
+        long startNs = Long.MIN_VALUE;
+        for (int i = 0; i < CLOCK_READINGS; i++) {
+            long nowNs = deployment.launcher().runtime().time().nowNs();
+            startNs = Math.max(startNs, nowNs - TimeUnit.MILLISECONDS.toNanos(clockMs.getAsLong()));
+        }
+        return startNs;
     }
 
     /** Reads all keys and reports the lost writes. */

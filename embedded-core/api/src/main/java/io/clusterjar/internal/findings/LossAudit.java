@@ -42,14 +42,14 @@ public final class LossAudit {
     /** The base time at which the clock of the operations shows 0. */
     private final long startNs;
 
-    /** Starts an audit of operations whose clock now shows {@code nowNs}. */
-    public LossAudit(Deployment deployment, LossContract contract, long nowNs) {
+    /** Starts an audit of operations whose clock shows 0 at the base time {@code startNs}. */
+    public LossAudit(Deployment deployment, LossContract contract, long startNs) {
         deployment.requireEmbedded("A check of lost writes");
         this.deployment = deployment;
         this.contract = contract;
         recording = deployment.launcher().requests().recordingSwitch().start();
         archive = recording.archiveWrites();
-        startNs = recording.nowNs() - nowNs;
+        this.startNs = startNs;
     }
 
     /** Returns a loss for each operation. It is excused only if the history explains it and the contract permits it. */
