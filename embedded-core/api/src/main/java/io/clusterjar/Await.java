@@ -8,6 +8,7 @@ import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.deployment.Waiter;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -192,6 +193,34 @@ public final class Await {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while reading the result of a completed future", e);
         }
+    }
+
+    /**
+     * Starts a blocking call on its own thread, and returns once the call is blocked or done. The test can then inject
+     * faults and advance the clock. The timeout and {@link #fastForward()} apply to {@link BlockingCall#result()}.
+     *
+     * <pre>{@code
+     * BlockingCall<String> call = cluster.await().inBackground(() -> carts.loadWithRetries("cart:42"));
+     * cluster.clock().advance(Duration.ofMinutes(4));
+     * assertThrows(RedisCommandTimeoutException.class, call::result);
+     * }</pre>
+     *
+     * <p>This method and every advance stop the clock while the call computes or is in {@link Thread#sleep}, so no
+     * cluster time passes between its retries. If the call neither blocks nor returns within the timeout, for example
+     * because it polls, they interrupt it and throw {@link ClusterjarException}.
+     *
+     * <p>The call is blocked while it waits for a command that it has sent with {@link ClusterClock#lettuceResources}.
+     * Any other wait, such as that of Jedis for a reply, counts after 50 ms of real time without activity, or two
+     * seconds after such a command. On an overloaded machine, the clock can then move before the call has read a reply.
+     *
+     * <p>A reset, the cleanup between tests and closing the deployment interrupt the call. Closing waits five seconds
+     * for its thread. At most 1,000 calls can run at once.
+     *
+     * @throws UnsupportedOperationException in virtual time
+     * @since 0.2.0
+     */
+    public <T extends @Nullable Object> BlockingCall<T> inBackground(Callable<T> call) {
+        return new BlockingCall<>(waiter.start(Objects.requireNonNull(call, "call")), waiter);
     }
 
     /**

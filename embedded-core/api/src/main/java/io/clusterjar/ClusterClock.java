@@ -1,8 +1,11 @@
 package io.clusterjar;
 
 import io.clusterjar.runtime.RealTimeLimit;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -13,8 +16,8 @@ import java.util.function.BooleanSupplier;
  * cluster.clock().advance(Duration.ofMinutes(30)); // keys with a shorter TTL have expired
  * }</pre>
  *
- * <p>By default the clock follows real time. It does not affect clients: a Jedis socket timeout always passes in real
- * time. Thread-safe.
+ * <p>By default the clock follows real time. It affects only the clients that use {@link #lettuceResources}: a Jedis
+ * socket timeout always passes in real time. Thread-safe.
  *
  * <p>A stall of the JVM, such as a garbage collection or a breakpoint, counts for TTLs but not for failure detection.
  *
@@ -35,6 +38,47 @@ public interface ClusterClock {
     Instant now();
 
     /**
+     * Returns a clock in UTC that shows {@link #now()}, with millisecond precision. Pass it to the code under test.
+     *
+     * @since 0.2.0
+     */
+    default Clock asJavaClock() {
+        InstantSource source = this::now;
+        return source.withZone(ZoneOffset.UTC);
+    }
+
+    /**
+     * Returns a view of Lettuce's {@code ClientResources} whose command timeouts, handshake timeouts and reconnect
+     * delays pass in cluster time.
+     *
+     * <pre>{@code
+     * ClientResources resources = cluster.clock().lettuceResources(ClientResources.create());
+     * RedisClusterClient client = RedisClusterClient.create(resources, uri);
+     * }</pre>
+     *
+     * <p>Every advance, including {@link Await#fastForward()}, stops at each of these timers and waits for Lettuce's
+     * threads. A command that the node answers therefore does not time out, and an asynchronous retry starts at the
+     * instant of the timeout. A long advance runs every reconnect attempt. It fails if a callback blocks one of
+     * Lettuce's threads for 30 seconds. {@link #speed(double)} does not wait for clients.
+     *
+     * <p>TCP connect timeouts and topology refresh intervals stay in real time. A synchronous call also gives up after
+     * its timeout in real time. While the clock is frozen, Lettuce reconnects only during an advance. Before Lettuce
+     * 6.5, set {@code TimeoutOptions.enabled()} in the client options.
+     *
+     * <p>A reset does not affect the timers. Once the deployment is closed, they pass in real time. Shutting down the
+     * view shuts down {@code resources}. The view does not support {@code mutate()}.
+     *
+     * @param <R> {@code io.lettuce.core.resource.ClientResources}, not a class that implements it
+     * @throws IllegalArgumentException if {@code resources} has another type
+     * @throws IllegalStateException if Lettuce is older than 6.3.2
+     * @throws UnsupportedOperationException in virtual time
+     * @since 0.2.0
+     */
+    default <R> R lettuceResources(R resources) {
+        throw new UnsupportedOperationException(getClass().getName() + " is not the clock of a deployment");
+    }
+
+    /**
      * Advances the clock as fast as possible and returns when the time has passed. All events that are due run in
      * order, and real clients are served in between. Other threads can use or close the deployment meanwhile.
      *
@@ -42,8 +86,9 @@ public interface ClusterClock {
      * or a timeout. The cost therefore depends on what is due, not on the duration. Skipped heartbeats are not counted.
      * {@link DeploymentBuilder#skipIdleTime skipIdleTime(false)} runs every heartbeat.
      *
-     * <p>The advance does not wait for clients. A subscriber may thus handle an {@code expired} event only when the
-     * whole duration has passed. Advance in steps if it reads keys that expire later.
+     * <p>The advance waits only for {@link #lettuceResources} and {@link Await#inBackground}. A subscriber may thus
+     * handle an {@code expired} event only when the whole duration has passed. Advance in steps if it reads keys that
+     * expire later.
      *
      * @param duration zero to 50 years
      * @throws IllegalArgumentException if more than 120 years would have elapsed since the start, across all resets

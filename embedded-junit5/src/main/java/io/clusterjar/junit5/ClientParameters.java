@@ -93,6 +93,10 @@ final class ClientParameters {
         if (clientType == null) {
             throw request.error("is not a supported client type");
         }
+        boolean onClock = request.isOnClusterClock();
+        if (onClock && clientType.library() != Library.LETTUCE) {
+            throw request.unsupportedOnClusterClock();
+        }
         ClientView view = request.view().orElse(null);
         ConnectionInfo info = ConnectionInfo.of(request.deployment(), view);
         String master = master(request, clientType.kind(), info);
@@ -109,8 +113,10 @@ final class ClientParameters {
                 info.sentinelCredentials(),
                 request.deployment().usesTls() ? request.deployment().tls() : null,
                 master.isEmpty() ? null : new MasterSuccessor(request.deployment(), master, view),
-                unreachablePorts(request.deployment(), view));
-        String name = request.type().getName() + " of " + master + " at " + addresses;
+                unreachablePorts(request.deployment(), view),
+                onClock ? request.deployment().clock() : null);
+        String name =
+                request.type().getName() + " of " + master + " at " + addresses + (onClock ? " on its clock" : "");
         return request.scope()
                 .getOrCompute(name, ClientResource.class, () -> create(request, clientType, clientRequest))
                 .value();

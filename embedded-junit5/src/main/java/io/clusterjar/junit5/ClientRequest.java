@@ -1,5 +1,6 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.ClusterClock;
 import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls the certificates, or null for plain connections
  * @param successor redirects connections from an unreachable master; null without Sentinel
  * @param unreachablePorts returns the ports of the nodes that are down, paused or cut off from this client
+ * @param clock the clock of the client's timeouts, or null for real time
  */
 record ClientRequest(
         Class<?> type,
@@ -31,7 +33,8 @@ record ClientRequest(
         ClientCredentials sentinelLogin,
         @Nullable Tls tls,
         @Nullable MasterSuccessor successor,
-        Supplier<Set<Integer>> unreachablePorts) {
+        Supplier<Set<Integer>> unreachablePorts,
+        @Nullable ClusterClock clock) {
     boolean usesSentinel() {
         return !master.isEmpty();
     }

@@ -12,6 +12,7 @@ import io.clusterjar.Network;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.frameworks.DeploymentMode;
+import java.time.Clock;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -34,12 +35,19 @@ final class DeploymentParameters {
     private DeploymentParameters() {}
 
     static boolean supports(ParameterContext parameter) {
-        return TYPES.contains(parameter.getParameter().getType());
+        Class<?> type = parameter.getParameter().getType();
+        return TYPES.contains(type) || (type == Clock.class && parameter.isAnnotated(OnClusterClock.class));
     }
 
     static Object resolve(ParameterRequest request) {
         RedisDeployment deployment = request.deployment();
         Class<?> type = request.type();
+        if (type == Clock.class) {
+            return deployment.clock().asJavaClock();
+        }
+        if (request.isOnClusterClock()) {
+            throw request.unsupportedOnClusterClock();
+        }
         if (type == ClusterNode.class) {
             return node(request);
         }

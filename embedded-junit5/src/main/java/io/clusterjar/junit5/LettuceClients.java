@@ -1,5 +1,6 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.ClusterClock;
 import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
@@ -61,7 +62,7 @@ final class LettuceClients implements ClientLibrary {
             builder.socketAddressResolver(MappingSocketAddressResolver.create((HostAndPort address) ->
                     HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));
         }
-        ClientResources resources = builder.build();
+        ClientResources resources = onClock(builder.build(), request);
         try {
             if (successor != null) {
                 channels.closePeriodically(port -> successor.resolve(port) != port, resources.eventExecutorGroup());
@@ -73,6 +74,21 @@ final class LettuceClients implements ClientLibrary {
         }
     }
 
+    private static ClientResources onClock(ClientResources resources, ClientRequest request) {
+        ClusterClock clock = request.clock();
+        try {
+            return clock == null ? resources : clock.lettuceResources(resources);
+        } catch (RuntimeException e) {
+            shutdown(resources);
+            throw e;
+        }
+    }
+
+    /** On the cluster clock, commands use the timeout of their connection, so that a test can shorten it. */
+    private static TimeoutOptions timeoutOptions(ClientRequest request) {
+        return request.clock() == null ? TimeoutOptions.enabled(timeout(request)) : TimeoutOptions.enabled();
+    }
+
     @SuppressWarnings("deprecation") // Only the latest Lettuce enables these triggers by default.
     private static Client cluster(ClientRequest request, ClientResources resources, LettuceChannels channels) {
         List<RedisURI> nodes = request.addresses().stream()
@@ -82,7 +98,8 @@ final class LettuceClients implements ClientLibrary {
         LettuceClusterClient client = new LettuceClusterClient(
                 resources,
                 nodes,
-                new LettuceTopologyLoader(request.unreachablePorts(), channels, resources.eventExecutorGroup()));
+                new LettuceTopologyLoader(
+                        request.unreachablePorts(), channels, resources.eventExecutorGroup(), request.clock() != null));
         client.setOptions(ClusterClientOptions.builder()
                 .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
                         .enablePeriodicRefresh(REFRESH_PERIOD.multipliedBy(factor))
@@ -93,7 +110,7 @@ final class LettuceClients implements ClientLibrary {
                         .connectTimeout(request.tls() == null ? CONNECT_TIMEOUT : CONNECT_TIMEOUT_OVER_TLS)
                         .build())
                 .sslOptions(ssl(request))
-                .timeoutOptions(TimeoutOptions.enabled(timeout(request)))
+                .timeoutOptions(timeoutOptions(request))
                 .build());
         try {
             return new Client(clusterValue(request.type().getSimpleName(), client), () -> {
@@ -120,7 +137,7 @@ final class LettuceClients implements ClientLibrary {
                 : RedisClient.create(resources, target(request));
         client.setOptions(ClientOptions.builder()
                 .sslOptions(ssl(request))
-                .timeoutOptions(TimeoutOptions.enabled(timeout(request)))
+                .timeoutOptions(timeoutOptions(request))
                 .build());
         try {
             return new Client(standaloneValue(request, client), () -> shutdown(client, resources));
@@ -174,6 +191,9 @@ final class LettuceClients implements ClientLibrary {
     }
 
     private static Duration timeout(ClientRequest request) {
+        if (request.clock() != null) {
+            return RedisURI.DEFAULT_TIMEOUT_DURATION; // as in production, because the test can skip it
+        }
         return request.tls() == null ? TIMEOUT : TIMEOUT_OVER_TLS;
     }
 

@@ -1,5 +1,6 @@
 package io.clusterjar.junit5;
 
+import io.lettuce.core.RedisConnectionException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
@@ -28,12 +29,17 @@ final class LettuceTopologyLoader {
     private final Supplier<Set<Integer>> unreachablePorts;
     private final LettuceChannels channels;
     private final ScheduledExecutorService executor;
+    private final boolean onClusterClock;
 
     LettuceTopologyLoader(
-            Supplier<Set<Integer>> unreachablePorts, LettuceChannels channels, ScheduledExecutorService executor) {
+            Supplier<Set<Integer>> unreachablePorts,
+            LettuceChannels channels,
+            ScheduledExecutorService executor,
+            boolean onClusterClock) {
         this.unreachablePorts = unreachablePorts;
         this.channels = channels;
         this.executor = executor;
+        this.onClusterClock = onClusterClock;
     }
 
     /**
@@ -52,6 +58,10 @@ final class LettuceTopologyLoader {
         List<RedisURI> reachable = StreamSupport.stream(seeds.spliterator(), false)
                 .filter(seed -> !unreachable.contains(seed.getPort()))
                 .toList();
+        if (reachable.isEmpty()
+                && onClusterClock) { // Connect timeouts pass in real time, and would delay the shutdown.
+            return CompletableFuture.failedFuture(new RedisConnectionException("No node is reachable: " + seeds));
+        }
         if (reachable.isEmpty()) {
             return refresh.loadViews(seeds, connectTimeout, discovery).toCompletableFuture();
         }

@@ -77,6 +77,14 @@ final class ParameterRequest {
         return parameter.getParameter().getType();
     }
 
+    boolean isOnClusterClock() {
+        return parameter.isAnnotated(OnClusterClock.class);
+    }
+
+    ParameterResolutionException unsupportedOnClusterClock() {
+        return error("@OnClusterClock supports only java.time.Clock and Lettuce clients");
+    }
+
     Parameter parameter() {
         return parameter.getParameter();
     }

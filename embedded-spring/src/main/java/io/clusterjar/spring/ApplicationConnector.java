@@ -78,8 +78,11 @@ final class ApplicationConnector {
     /** Overrides the property sources and connection details that the application has added since {@link #connect}. */
     static void complete(ConfigurableApplicationContext context) {
         inherit(context);
-        if (context.getBeanFactory().getSingleton(NAME) instanceof ApplicationConnector connector
-                && !connector.completed) {
+        if (!(context.getBeanFactory().getSingleton(NAME) instanceof ApplicationConnector connector)) {
+            return;
+        }
+        ClockBeans.register(connector.beans, context.getEnvironment(), connector.deployment);
+        if (!connector.completed) {
             connector.completed = true;
             connector.publishWithDetails();
             List<String> others = connector.otherDetails();

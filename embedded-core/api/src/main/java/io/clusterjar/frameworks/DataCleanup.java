@@ -22,6 +22,7 @@ public final class DataCleanup {
             deployment.reset(); // Removes external data only if that is allowed.
             return;
         }
+        launcher.runtime().time().cancelCalls("its test has ended");
         deployment.atSafepoint(launcher::restoreClocks); // To the nodes, healing a skew would be another jump.
         handle.healAll();
         Await await = handle.await().fastForward();

@@ -28,6 +28,10 @@ final class ClockAdvance implements Safepoint.Action {
 
     private boolean maySkip;
     private @Nullable IdleSkipper skipper;
+    private @Nullable ClientPacer pacer;
+    private boolean pacesClients;
+    private boolean pausing;
+    private @Nullable RuntimeException clientFailure;
     private boolean done;
     private boolean conditionMet;
     private boolean ended;
@@ -52,12 +56,33 @@ final class ClockAdvance implements Safepoint.Action {
         this.condition = condition;
         this.shouldYield = shouldYield;
         this.timedOut = timedOut;
+        this.pacesClients = durationNs > 0; // a client's own thread may settle the nodes
     }
 
-    /** Lets this advance skip idle time if the runtime does. The condition must not depend on cluster time. */
+    /** Lets this advance skip idle time if the runtime does, and wait for clients even if its duration is zero. The condition must not depend on cluster time. */
     ClockAdvance skipping() {
+        pacesClients = true;
         maySkip = time.skipsIdleTime() && IdleSkipper.isWorthwhile(durationNs);
         return this;
+    }
+
+    /** Lets the real clients that follow the clock catch up, if the advance has yielded for them. Not at a safepoint. */
+    void awaitClients() {
+        if (pausing && pacer != null) {
+            pausing = false;
+            try {
+                pacer.pause();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                interrupted = true;
+            } catch (RuntimeException e) {
+                clientFailure = e; // thrown once the advance has ended, which restarts the clock
+                done = true;
+            }
+        }
+        if (ended && clientFailure != null) {
+            throw clientFailure;
+        }
     }
 
     boolean reachedTarget() {
@@ -98,7 +123,7 @@ final class ClockAdvance implements Safepoint.Action {
         try {
             while (!done && !interrupted && !yielded) {
                 step();
-                yielded = !done && shouldYield.getAsBoolean();
+                yielded = !done && (pausing || shouldYield.getAsBoolean());
             }
         } finally {
             if (!yielded) {
@@ -123,6 +148,10 @@ final class ClockAdvance implements Safepoint.Action {
         if (durationNs > 0 && idle && runtime.awaitBackgroundTasks()) {
             return; // handle the results of background tasks at this instant
         }
+        if (mustPauseForClients()) {
+            pausing = true;
+            return;
+        }
         if (condition.getAsBoolean()) {
             conditionMet = true;
             done = true;
@@ -140,6 +169,14 @@ final class ClockAdvance implements Safepoint.Action {
         } else {
             time.jumpTo(targetNs);
         }
+    }
+
+    private boolean mustPauseForClients() {
+        PacedClients clients = time.clients;
+        if (pacer == null && clients != null && pacesClients) {
+            pacer = new ClientPacer(runtime, clients, () -> timedOut.getAsBoolean() || runtime.isClosed());
+        }
+        return pacer != null && pacer.mustPause(time.nowNs());
     }
 
     /** Runs all work that is due now. Returns true if the loops became idle. */
@@ -168,7 +205,7 @@ final class ClockAdvance implements Safepoint.Action {
     }
 
     private long nextDeadlineNs() {
-        long nextNs = TimerHeap.NONE;
+        long nextNs = pacer == null ? TimerHeap.NONE : pacer.nextDeadlineNs();
         for (EventLoop loop : runtime.loops()) {
             nextNs = Math.min(nextNs, loop.nextDeadlineNs());
         }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The base time of a runtime. It can follow real time, run faster, be frozen, or be advanced from event to event. Each
@@ -48,6 +49,8 @@ public final class ClusterTime {
     private volatile boolean skipsIdleTime;
     private volatile boolean keepsOffset;
     private volatile long skippedNs;
+    /** Null until a test asks for it. Written at a safepoint. */
+    volatile @Nullable PacedClients clients;
     /** Number of clock advances in progress. */
     private int activeAdvances;
 
@@ -234,6 +237,40 @@ public final class ClusterTime {
             long nowNs = nowNs();
             stalls.onSpeedChange(nowNs, next);
             anchor = new Anchor(nowNs, System.nanoTime(), next);
+        }
+        PacedClients paced = clients;
+        if (paced != null) {
+            paced.timers().onClockChange(activeAdvances > 0);
+        }
+    }
+
+    /** Returns the real clients that follow this clock. Not available in virtual time. */
+    public PacedClients clients() {
+        if (!runtime.followsRealTime()) {
+            throw new UnsupportedOperationException("Real clients and threads cannot follow the clock in virtual time."
+                    + " Use the clients and threads of the simulation's Run");
+        }
+        return runtime.callAtSafepoint(() -> {
+            PacedClients paced = clients;
+            if (paced == null) {
+                paced = new PacedClients(this, runtime.name());
+                clients = paced;
+                reanchor();
+            }
+            return paced;
+        });
+    }
+
+    /** Waits until the {@link #clients} have nothing to do at this instant. */
+    public void settleClients() {
+        runtime.advanceSkipping(0, () -> false);
+    }
+
+    /** Interrupts the {@linkplain BackgroundCall background calls} that are not done. */
+    public void cancelCalls(String reason) {
+        PacedClients paced = clients;
+        if (paced != null) {
+            paced.cancelCalls(reason);
         }
     }
 

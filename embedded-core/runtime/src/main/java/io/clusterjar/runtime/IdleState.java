@@ -67,6 +67,10 @@ final class IdleState {
         for (EventLoop loop : runtime.loops()) {
             idleNs = Math.min(idleNs, Math.max(nowNs, loop.skipLimitNs()) - nowNs);
         }
+        PacedClients clients = runtime.time().clients;
+        if (clients != null) {
+            idleNs = Math.min(idleNs, Math.max(nowNs, clients.timers().nextNs()) - nowNs);
+        }
         List<NodeHost> hosts = runtime.liveHosts();
         for (int i = 0; i < hosts.size() && idleNs > 0; i++) {
             idleNs = Math.min(idleNs, idleNs(hosts.get(i)));

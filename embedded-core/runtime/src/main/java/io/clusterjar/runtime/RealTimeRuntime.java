@@ -400,6 +400,7 @@ public final class RealTimeRuntime extends NodeRuntime {
         requireCanBlock("advance");
         while (!advance.hasEnded()) {
             safepoint.run(advance);
+            advance.awaitClients();
         }
         if (advance.wasInterrupted()) {
             throw new IllegalStateException("Interrupted while advancing the clock");
@@ -461,6 +462,10 @@ public final class RealTimeRuntime extends NodeRuntime {
                 }
             });
             Objects.requireNonNull(loop.poller).close();
+        }
+        PacedClients clients = time().clients;
+        if (clients != null) {
+            clients.close();
         }
     }
 }

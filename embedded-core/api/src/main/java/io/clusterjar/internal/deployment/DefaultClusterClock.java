@@ -9,6 +9,7 @@ import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.spec.FaultValue;
+import io.clusterjar.internal.lettuce.LettuceResources;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.runtime.ClusterTime;
 import io.clusterjar.runtime.RealTimeLimit;
@@ -37,6 +38,14 @@ public final class DefaultClusterClock implements ClusterClock {
     @Override
     public Instant now() {
         return Instant.ofEpochMilli(time.nowMs());
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // R is the interface that the view implements
+    public <R> R lettuceResources(R resources) {
+        deployment.checkOpen();
+        Objects.requireNonNull(resources, "resources");
+        return (R) LettuceResources.wrap(resources, InternalCalls.call(time::clients));
     }
 
     @Override

@@ -341,6 +341,7 @@ public final class Deployment {
     public void reset() {
         checkOpen();
         launcher.data().checkAvailable();
+        launcher.runtime().time().cancelCalls("the deployment was reset");
         resettables.forEach(Resettable::beginReset);
         resettables.forEach(Resettable::prepareReset);
         atSafepoint(() -> {

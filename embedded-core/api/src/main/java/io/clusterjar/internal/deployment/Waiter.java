@@ -4,9 +4,12 @@ import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.report.InlineState;
+import io.clusterjar.runtime.BackgroundCall;
+import io.clusterjar.runtime.ClusterTime;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Waits for conditions on a deployment, and throws {@link AwaitTimeoutException} on timeout. Immutable. */
 public final class Waiter {
@@ -73,6 +76,26 @@ public final class Waiter {
         Throwable cause = InlineState.removeFrom(last); // The timeout's message has the state.
         String text = cause instanceof AssertionError ? cause.getMessage() : cause.toString();
         throw new AwaitTimeoutException(text + "\n" + message, cause);
+    }
+
+    /** Starts a call on its own thread, and waits until it is blocked or done. */
+    public <T extends @Nullable Object> BackgroundCall<T> start(Callable<T> body) {
+        deployment.checkOpen();
+        ClusterTime time = deployment.launcher().runtime().time();
+        return InternalCalls.call(() -> {
+            BackgroundCall<T> call = time.clients().start(body, timeout);
+            time.settleClients();
+            return call;
+        });
+    }
+
+    /** Waits for a call and returns its result, or throws its exception. */
+    public <T extends @Nullable Object> T resultOf(BackgroundCall<T> call) {
+        if (!call.isDone() && !tryUntil(call::isDone)) {
+            throw new AwaitTimeoutException(
+                    timeoutMessage("for a background call to return"), call.cancel("the wait for it timed out"));
+        }
+        return call.result();
     }
 
     private String timeoutMessage(String description) {

@@ -1,0 +1,5 @@
+/** Connects Lettuce to the cluster clock. It uses reflection, because the core does not depend on Lettuce. */
+@NullMarked
+package io.clusterjar.internal.lettuce;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,28 @@
+package io.clusterjar.junit5;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Injects a {@link java.time.Clock} that shows cluster time, or a Lettuce client whose command timeouts and reconnect
+ * delays {@linkplain io.clusterjar.ClusterClock#lettuceResources pass in cluster time}.
+ *
+ * <pre>{@code
+ * @Test
+ * void retries(@OnClusterClock Clock clock, @OnClusterClock StatefulRedisClusterConnection<String, String> lettuce) {
+ *     Carts carts = new Carts(lettuce, clock);
+ * }
+ * }</pre>
+ *
+ * <p>The client has Lettuce's default timeout of 60 seconds, which {@code setTimeout} can shorten. A {@code Clock}
+ * parameter without this annotation is left to other extensions.
+ *
+ * @since 0.2.0
+ */
+@Target(ElementType.PARAMETER)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+public @interface OnClusterClock {}
