@@ -209,9 +209,10 @@ public final class Await {
      * cluster time passes between its retries. If the call neither blocks nor returns within the timeout, for example
      * because it polls, they interrupt it and throw {@link ClusterjarException}.
      *
-     * <p>The call is blocked while it waits for a command that it has sent with {@link ClusterClock#lettuceResources}.
-     * Any other wait, such as that of Jedis for a reply, counts after 50 ms of real time without activity, or two
-     * seconds after such a command. On an overloaded machine, the clock can then move before the call has read a reply.
+     * <p>The call is blocked while it waits for a command that it has sent on an open connection with
+     * {@link ClusterClock#lettuceResources}. Any other wait, such as that of Jedis for a reply, counts after 50 ms of
+     * real time without activity, or two seconds after such a command. On an overloaded machine, the clock can then
+     * move before the call has read a reply.
      *
      * <p>A reset, the cleanup between tests and closing the deployment interrupt the call. Closing waits five seconds
      * for its thread. At most 1,000 calls can run at once.

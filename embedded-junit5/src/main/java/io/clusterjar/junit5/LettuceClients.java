@@ -84,7 +84,7 @@ final class LettuceClients implements ClientLibrary {
         }
     }
 
-    /** On the cluster clock, commands use the timeout of their connection, so that a test can shorten it. */
+    /** On the cluster clock, commands use the timeout of their connection, as Lettuce does by default. */
     private static TimeoutOptions timeoutOptions(ClientRequest request) {
         return request.clock() == null ? TimeoutOptions.enabled(timeout(request)) : TimeoutOptions.enabled();
     }

@@ -17,8 +17,8 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>The client has Lettuce's default timeout of 60 seconds, which {@code setTimeout} can shorten. A {@code Clock}
- * parameter without this annotation is left to other extensions.
+ * <p>The client has Lettuce's default timeout of 60 seconds. To change it for a cluster, build your own client.
+ * A {@code Clock} parameter without this annotation is left to other extensions.
  *
  * @since 0.2.0
  */

@@ -28,7 +28,7 @@ class LettuceTopologyLoaderTest {
         AtomicReference<Set<Integer>> unreachable = new AtomicReference<>(Set.of());
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
         try {
-            var views = new LettuceTopologyLoader(unreachable::get, new LettuceChannels(), executor)
+            var views = new LettuceTopologyLoader(unreachable::get, new LettuceChannels(), executor, false)
                     .load(refresh, List.of(crashing, healthy), Duration.ofSeconds(1), true);
             assertThat(views).isNotDone();
 

@@ -64,18 +64,17 @@ class OnClusterClockTest {
             @Master("k") ClusterNode master,
             @Replica("k") ClusterNode replica,
             @OnClusterClock StatefulRedisClusterConnection<String, String> lettuce) {
-        lettuce.sync().get("k");
         cluster.clock().freeze();
-        lettuce.setTimeout(Duration.ofSeconds(10));
-        master.pause();
-        CompletableFuture<Boolean> promotedAtTimeout = lettuce.async()
-                .get("k")
-                .handle((value, failure) -> replica.isMaster())
+        CompletableFuture<Boolean> timedOutFirst = lettuce.async()
+                .blpop(0, "k")
+                .handle((value, failure) -> failure instanceof RedisCommandTimeoutException && !replica.isMaster())
                 .toCompletableFuture();
+        cluster.clock().advance(Duration.ofSeconds(50));
+        master.pause();
 
         cluster.clock().advance(Duration.ofSeconds(60));
 
-        assertThat(promotedAtTimeout).isCompletedWithValue(false);
+        assertThat(timedOutFirst).isCompletedWithValue(true);
         assertThat(replica.isMaster()).isTrue();
     }
 

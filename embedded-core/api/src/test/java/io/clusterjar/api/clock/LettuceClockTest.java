@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,24 @@ class LettuceClockTest {
 
         assertThat(call.result()).isZero();
         assertThat(elapsedMs()).isBetween(30_000L, 30_200L);
+    }
+
+    @Test
+    void shouldAdvanceWhenTheClientIsNeverIdle() {
+        AtomicBoolean stop = new AtomicBoolean();
+        CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
+            while (!stop.get()) {
+                connection.sync().incr("n");
+            }
+        });
+        try {
+            redis.await().until("the load has started", () -> redis.node(0).execute("GET", "n") != null);
+            redis.clock().advance(Duration.ofMinutes(3));
+        } finally {
+            stop.set(true);
+        }
+
+        assertThat(load).succeedsWithin(Duration.ofSeconds(60));
     }
 
     @Test
