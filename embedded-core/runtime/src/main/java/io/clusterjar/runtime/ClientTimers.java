@@ -121,6 +121,7 @@ public final class ClientTimers {
     }
 
     /** Lets the timers up to {@code untilNs} expire, and waits briefly. Returns true once their tasks have run. */
+    @SuppressWarnings("WaitNotInLoop") // the caller loops
     synchronized boolean release(long untilNs, long waitMs) throws InterruptedException {
         releasedNs = Math.max(releasedNs, untilNs);
         notifyAll();
