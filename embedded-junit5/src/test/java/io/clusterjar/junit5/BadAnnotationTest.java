@@ -197,6 +197,12 @@ class BadAnnotationTest {
         void test() {}
     }
 
+    @RedisStandalone
+    static class JedisOnClusterClock {
+        @Test
+        void test(@OnClusterClock RedisClient jedis) {}
+    }
+
     @ExtendWith(ClusterjarExtension.class)
     static class WithoutAnnotation {
         @Test
@@ -218,6 +224,7 @@ class BadAnnotationTest {
         assertRefused(TwoQualifiers.class, "has @Master and @Node; use only one");
         assertRefused(ViewWithoutName.class, "requires a view name", "@View(\"z1\")");
         assertRefused(BytesConnection.class, "only String keys and values");
+        assertRefused(JedisOnClusterClock.class, "supports only java.time.Clock and Lettuce clients");
         assertRefused(TooEarly.class, "one per test", "@BeforeEach");
         assertRefused(WithoutAnnotation.class, "with @RedisCluster, @RedisStandalone or @RedisSentinel");
     }
