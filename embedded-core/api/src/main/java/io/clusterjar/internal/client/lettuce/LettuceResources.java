@@ -1,4 +1,4 @@
-package io.clusterjar.internal.lettuce;
+package io.clusterjar.internal.client.lettuce;
 
 import io.clusterjar.runtime.PacedClients;
 import java.lang.reflect.Method;

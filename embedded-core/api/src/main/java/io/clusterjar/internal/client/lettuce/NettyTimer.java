@@ -1,4 +1,4 @@
-package io.clusterjar.internal.lettuce;
+package io.clusterjar.internal.client.lettuce;
 
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.runtime.ClientTimers;

@@ -1,4 +1,4 @@
-package io.clusterjar.internal.lettuce;
+package io.clusterjar.internal.client.lettuce;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
