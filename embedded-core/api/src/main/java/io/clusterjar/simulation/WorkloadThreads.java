@@ -53,7 +53,8 @@ final class WorkloadThreads {
                         .append("thread ")
                         .append(thread.name())
                         .append(" waits at ")
-                        .append(thread.location());
+                        .append(thread.location())
+                        .append(thread.reportedStack());
             }
         }
         return out.toString();

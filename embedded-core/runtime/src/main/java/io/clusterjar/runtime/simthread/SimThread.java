@@ -72,6 +72,11 @@ public abstract class SimThread {
         return "its entry point";
     }
 
+    /** Returns the stack for a report, one frame after each line break, or nothing if {@link #location} suffices. */
+    public String reportedStack() {
+        return "";
+    }
+
     /** Formats a stack frame without its class loader and module. */
     public static String text(StackTraceElement frame) {
         return frame.getClassName()

@@ -149,6 +149,7 @@ public final class SimProcess {
         paused = false;
         scheduler.remove(this);
         tasks().forEach(Task::kill);
+        scheduler.requestDispatch(); // for tasks that became ready during a pause
         List.copyOf(resources).forEach(Resource::onKill);
     }
 

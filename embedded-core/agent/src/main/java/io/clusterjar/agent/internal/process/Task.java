@@ -424,6 +424,11 @@ public final class Task extends SimThread {
         return Stacks.location(thread);
     }
 
+    @Override
+    public String reportedStack() {
+        return Stacks.of(thread);
+    }
+
     /** Returns a sentence about this thread, followed by its stack. Any thread may call this method. */
     public String describe(String predicate) {
         return "Thread " + name() + " of " + process.name() + " " + predicate + Stacks.of(thread);

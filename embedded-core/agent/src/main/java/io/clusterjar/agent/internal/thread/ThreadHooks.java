@@ -35,6 +35,7 @@ public final class ThreadHooks {
         if (task == null || belongsToJvm(thread)) {
             return false;
         }
+        task.throwIfKilled(); // or a shared executor would count a replacement worker that never runs
         if (thread.getState() != Thread.State.NEW) {
             throw new IllegalThreadStateException();
         }

@@ -3,6 +3,7 @@ package io.clusterjar.agent.internal.thread;
 import io.clusterjar.agent.internal.process.JdkThreads;
 import io.clusterjar.agent.internal.rewrite.Hook;
 import io.clusterjar.agent.internal.rewrite.Rules;
+import java.util.List;
 
 /** The table of thread hooks. An optional rule names a method that only some supported JDKs have. */
 public final class ThreadRules {
@@ -59,6 +60,13 @@ public final class ThreadRules {
         rules.redirect(THREAD + "join(J)V", hooks, "join");
         rules.redirect(THREAD + "join(JI)V", hooks, "join").alsoInJdk(TIME_UNIT);
         rules.redirect(THREAD + "join(Ljava/time/Duration;)Z", hooks, "join");
+        for (String parameters : List.of("()", "(J)")) {
+            rules.replaceIf(
+                    "java/lang/ref/ReferenceQueue.remove" + parameters + "Ljava/lang/ref/Reference;",
+                    hooks,
+                    "isSimulated",
+                    "awaitReference");
+        }
         rules.redirect(THREAD + "yield()V", hooks, "letOthersRun");
         rules.redirect(THREAD + "onSpinWait()V", hooks, "letOthersRun");
     }

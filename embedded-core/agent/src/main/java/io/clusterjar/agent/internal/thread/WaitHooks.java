@@ -4,8 +4,9 @@ import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.agent.internal.process.TaskExit;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Replaces {@code sleep}, {@code join} and {@code yield}. */
+/** Replaces {@code sleep}, {@code join}, {@code yield} and the wait for a collected object. */
 public final class WaitHooks {
     private static final int NANOS_PER_MILLI = 1_000_000;
 
@@ -75,6 +76,20 @@ public final class WaitHooks {
             Thread.interrupted();
             throw new InterruptedException();
         }
+    }
+
+    public static boolean isSimulated() {
+        return Task.current() != null;
+    }
+
+    public static @Nullable Object awaitReference(Object queue) throws InterruptedException {
+        return awaitReference(queue, 0);
+    }
+
+    /** Replaces {@code ReferenceQueue.remove}. It never returns a reference, because the collector is not simulated. */
+    public static @Nullable Object awaitReference(Object queue, long millis) throws InterruptedException {
+        sleep(millis == 0 ? Long.MAX_VALUE : millis);
+        return null;
     }
 
     public static void letOthersRun() {

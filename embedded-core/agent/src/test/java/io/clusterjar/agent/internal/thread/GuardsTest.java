@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -79,7 +80,7 @@ class GuardsTest {
         String message = programs.fails(() -> {
             new CountDownLatch(1).await();
         });
-        assertThat(message).contains("thread main waits at", "GuardsTest.java");
+        assertThat(message).contains("thread main waits at", "CountDownLatch.await", "GuardsTest.java");
     }
 
     @Test
@@ -231,6 +232,31 @@ class GuardsTest {
                         return waiter;
                     })
                     .join();
+        });
+    }
+
+    @Test
+    void shouldWaitInRealTimeWhenForeignThreadHoldsSharedLock() {
+        programs.passes(() -> {
+            ReentrantLock lock = new ReentrantLock();
+            Thread main = Thread.currentThread();
+            CountDownLatch locked = new CountDownLatch(1);
+            outside(() -> {
+                start("foreign", () -> {
+                    lock.lock();
+                    try {
+                        locked.countDown();
+                        while (!lock.hasQueuedThread(main)) {
+                            Thread.onSpinWait();
+                        }
+                    } finally {
+                        lock.unlock();
+                    }
+                });
+                return locked.await(1, TimeUnit.MINUTES);
+            });
+            assertThat(Programs.elapsedMs(lock::lock)).isZero();
+            assertThat(lock.isHeldByCurrentThread()).isTrue();
         });
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
@@ -129,6 +130,20 @@ class ProcessFaultsTest {
             queue.add("job");
             Thread.sleep(1);
             assertThat(survivors).noneMatch(Thread::isAlive);
+        });
+    }
+
+    @Test
+    void shouldLeaveSharedExecutorUsableWhenItsWorkerIsKilled() {
+        programs.passes(() -> {
+            ExecutorService shared = Executors.newFixedThreadPool(1);
+            SimProcess victim = scheduler().startProcess("app-2");
+            victim.start("main", () -> shared.execute(() -> {}));
+            Thread.sleep(1);
+            victim.kill();
+            Thread.sleep(1);
+            assertThat(shared.submit(() -> Task.current().process().name()).get())
+                    .isEqualTo("app-1");
         });
     }
 }

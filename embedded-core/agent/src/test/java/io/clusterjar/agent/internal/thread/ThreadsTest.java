@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.simulation.SeedResult;
+import java.lang.ref.ReferenceQueue;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -311,6 +312,17 @@ class ThreadsTest {
                 ran.countDown();
                 assertThat(ran.await(1, TimeUnit.SECONDS)).isTrue();
             }
+        });
+    }
+
+    @Test
+    void shouldWaitForReferenceQueueInVirtualTime() {
+        programs.passes(() -> {
+            ReferenceQueue<Object> queue = new ReferenceQueue<>();
+            Thread cleaner = start("cleaner", queue::remove);
+            assertThat(elapsedMs(() -> assertThat(queue.remove(30_000)).isNull()))
+                    .isEqualTo(30_000);
+            assertThat(cleaner.getState()).isEqualTo(Thread.State.WAITING);
         });
     }
 }
