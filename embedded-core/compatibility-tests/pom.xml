@@ -54,6 +54,11 @@
     </dependency>
     <dependency>
       <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-agent</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-server</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

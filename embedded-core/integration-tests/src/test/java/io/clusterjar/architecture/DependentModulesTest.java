@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +38,20 @@ class DependentModulesTest {
     private static final Map<String, Set<String>> OTHER_PACKAGES = Map.of(
             "embedded-core/junit4",
             Set.of(".frameworks"),
+            "embedded-core/agent",
+            union(
+                    EXTENSION_PACKAGES,
+                    Set.of(
+                            ".agent.internal",
+                            ".engine.port.net",
+                            ".internal.deployment",
+                            ".internal.simulation.app",
+                            ".junit5",
+                            ".junit5.internal",
+                            ".runtime",
+                            ".runtime.simthread",
+                            ".runtime.virtualnet",
+                            ".spring")),
             "embedded-junit5",
             EXTENSION_PACKAGES,
             "embedded-spring",
@@ -95,7 +110,14 @@ class DependentModulesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"embedded-core/junit4", "embedded-junit5", "embedded-spring", "embedded-core/cli", "samples"})
+            strings = {
+                "embedded-core/agent",
+                "embedded-core/junit4",
+                "embedded-junit5",
+                "embedded-spring",
+                "embedded-core/cli",
+                "samples"
+            })
     void shouldUseOnlyPackagesExportedToThem(String module) throws IOException {
         List<Line> lines = lines(module);
         Set<String> own = declaredPackages(lines);
@@ -133,9 +155,21 @@ class DependentModulesTest {
                 "samples"
             })
     void shouldHaveNoMutableStaticState(String module) throws IOException {
-        assertThat(lines(module).stream()
-                        .filter(line -> VARIABLE.matcher(line.text()).find()
-                                || MUTABLE.matcher(line.text()).find()))
-                .isEmpty();
+        assertThat(mutableStaticState(module)).isEmpty();
+    }
+
+    /** Hooks in JDK classes have no object through which to find the installation or their thread's task. */
+    @Test
+    void shouldHaveStaticStateOnlyForTheInstallationAndThreadLookupInTheAgent() throws IOException {
+        assertThat(mutableStaticState("embedded-core/agent"))
+                .extracting(line -> line.file().getFileName().toString())
+                .containsOnly("Agent.java", "TaskLookup.java");
+    }
+
+    private static List<Line> mutableStaticState(String module) throws IOException {
+        return lines(module).stream()
+                .filter(line -> VARIABLE.matcher(line.text()).find()
+                        || MUTABLE.matcher(line.text()).find())
+                .toList();
     }
 }

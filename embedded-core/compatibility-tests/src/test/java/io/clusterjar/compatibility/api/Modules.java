@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 final class Modules {
     private static final Pattern MODULE_NAME = Pattern.compile("<module\\.name>(.+)</module\\.name>");
 
+    /** The agent has no module descriptor that could hide these packages. */
+    private static final String AGENT_INTERNALS = "io.clusterjar.agent.internal.";
+
     private final Map<String, ModuleDescriptor> descriptors = new TreeMap<>();
 
     Modules(List<Path> classPath) throws IOException {
@@ -80,7 +83,7 @@ final class Modules {
         SortedSet<String> packages = new TreeSet<>();
         if (descriptor != null && descriptor.isAutomatic()) {
             descriptor.packages().stream()
-                    .filter(name -> name.startsWith("io.clusterjar"))
+                    .filter(name -> name.startsWith("io.clusterjar") && !name.startsWith(AGENT_INTERNALS))
                     .forEach(packages::add);
         } else if (descriptor != null) {
             descriptor.exports().stream()

@@ -8,6 +8,7 @@ import java.lang.instrument.Instrumentation;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.locks.LockSupport;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 
 class AgentTest {
@@ -48,6 +49,14 @@ class AgentTest {
         assertThatThrownBy(new JdkPatcher(unused, rules)::install)
                 .hasMessage("This JDK does not have the method java/lang/Thread.removed()V;"
                         + " the method java/lang/Removed.run()V");
+    }
+
+    @Test
+    void shouldExplainTheClassPathWhenAClassIsInAModule() {
+        Class<?> inModule = ToolProvider.getSystemJavaCompiler().getClass();
+
+        assertThatThrownBy(() -> SetupCheck.requireUnnamedModule(inModule))
+                .hasMessageContainingAll("module jdk.compiler", "<useModulePath>false</useModulePath>");
     }
 
     @Test
