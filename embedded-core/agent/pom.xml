@@ -185,7 +185,7 @@
   </build>
 
   <profiles>
-    <!-- Runs the compiled Lettuce tests again with Lettuce 6. -->
+    <!-- Runs the compiled Lettuce tests again with Lettuce 6, and the start of a servlet application with Boot 3.5. -->
     <profile>
       <id>slow</id>
       <build>
@@ -216,6 +216,59 @@
                       <groupId>io.lettuce</groupId>
                       <artifactId>lettuce-core</artifactId>
                       <version>${lettuce.older.version}</version>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+              <execution>
+                <id>older-boot</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/SpringStartTest.java</include>
+                  </includes>
+                  <reportNameSuffix>older-boot</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.springframework.data:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>commons-logging:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>io.lettuce:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>io.netty:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>io.micrometer:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>jakarta.annotation:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.redisson:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.slf4j:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>org.yaml:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>redis.clients:*</classpathDependencyExclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-web</artifactId>
+                      <version>3.5.16</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-data-redis</artifactId>
+                      <version>3.5.16</version>
+                      <exclusions>
+                        <exclusion><groupId>org.springframework.boot</groupId><artifactId>*</artifactId></exclusion>
+                        <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+                        <exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion>
+                        <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
+                      </exclusions>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-test</artifactId>
+                      <version>6.2.19</version>
+                      <exclusions>
+                        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+                      </exclusions>
                     </additionalClasspathDependency>
                   </additionalClasspathDependencies>
                 </configuration>

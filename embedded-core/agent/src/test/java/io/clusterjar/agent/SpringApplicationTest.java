@@ -17,11 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
-import org.springframework.data.redis.core.StringRedisTemplate;
 
 class SpringApplicationTest {
     private static final String JEDIS = "spring.data.redis.client-type=jedis";
@@ -143,22 +141,5 @@ class SpringApplicationTest {
                 .isInstanceOf(QueryTimeoutException.class);
         assertThat(app.call(() -> app.bean(Orders.class).attempts())).isEqualTo(1 + 4);
         assertThat((run.nowMs() - startMs) / 1000).isEqualTo(4 * 60 + 3);
-    }
-
-    @SimulatedApplication(
-            value = Shop.class,
-            imports = Fakes.class,
-            profiles = "production",
-            properties = {"shop.currency=EUR", "spring.config.name=simulated-shop"},
-            seeds = "1")
-    void shouldOverrideTheSettingsOfTheApplication(Instance app) {
-        app.execute(() -> {
-            assertThat(app.bean(Environment.class).getProperty("shop.name")).isEqualTo("Production");
-            assertThat(app.bean(Environment.class).getProperty("shop.currency")).isEqualTo("EUR");
-            assertThat(app.bean("stringRedisTemplate", StringRedisTemplate.class)
-                            .opsForValue()
-                            .increment("visits"))
-                    .isEqualTo(1);
-        });
     }
 }

@@ -5,6 +5,7 @@ import io.clusterjar.agent.internal.loader.Finalizers;
 import io.clusterjar.agent.internal.loader.Outside;
 import io.clusterjar.agent.internal.loader.ProcessExit;
 import io.clusterjar.agent.internal.loader.RegionalDefaults;
+import io.clusterjar.agent.internal.loader.SpringCaches;
 import io.clusterjar.agent.internal.loader.SystemProperties;
 import io.clusterjar.agent.internal.net.NetworkRules;
 import io.clusterjar.agent.internal.rewrite.Rules;
@@ -40,6 +41,9 @@ final class Concerns {
         ProcessExit.register(rules);
         Finalizers.register(rules);
         Outside.register(rules);
+
+        // Fast starts
+        SpringCaches.register(rules);
 
         return rules;
     }

@@ -9,6 +9,7 @@ import io.clusterjar.agent.internal.loader.ApplicationLoader;
 import io.clusterjar.agent.internal.loader.LoaderPool;
 import io.clusterjar.agent.internal.process.Scheduler;
 import io.clusterjar.agent.internal.process.SimProcess;
+import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
@@ -40,8 +41,6 @@ final class ApplicationRun implements Instances {
     private final RandomGenerator balancer;
     private final SimProcess test;
     private final List<SimulatedInstance> instances = new ArrayList<>();
-    /** The number of threads that {@link #startAwaited} has yet to hand over to the run. */
-    private int starting;
 
     ApplicationRun(ApplicationSpec spec, Run run) {
         this.spec = spec;
@@ -73,21 +72,21 @@ final class ApplicationRun implements Instances {
             await(() -> instances.stream().allMatch(it -> it.supervisor().hasStarted()));
             Driver driver = spec.driver();
             if (driver != null) {
-                startAwaited(test, driver.threadName(), () -> driver.body().run(loader, this));
-                await(() -> starting == 0);
+                Task launcher = startAwaited(
+                        test, driver.threadName(), () -> driver.body().run(loader, this));
+                await(launcher::isDone);
             }
         });
         instances.forEach(instance -> instance.supervisor().start());
     }
 
-    /** Starts a thread of a process that the run waits for, as it does for those of {@link Run#thread}. */
-    void startAwaited(SimProcess process, String name, SimulatedThread.Body body) {
-        int counted = process == test ? 1 : 0;
-        starting += counted;
-        process.start("launcher", () -> {
-            run.thread(name, body);
-            starting -= counted;
-        });
+    /**
+     * Starts a thread of a process that the run waits for. {@link Run#thread} starts one in the process of its caller.
+     *
+     * @return that caller
+     */
+    Task startAwaited(SimProcess process, String name, SimulatedThread.Body body) {
+        return process.start("launcher", () -> run.thread(name, body));
     }
 
     /** Kills all processes for good. */

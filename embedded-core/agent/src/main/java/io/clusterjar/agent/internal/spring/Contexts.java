@@ -6,6 +6,7 @@ import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /** Creates application contexts that start no web server. */
@@ -26,21 +27,20 @@ final class Contexts {
 
     /** Returns a context with a mock servlet environment, as {@code @SpringBootTest} does, or one without any. */
     static ConfigurableApplicationContext create(@Nullable WebApplicationType type) {
-        if (type != WebApplicationType.SERVLET || !canMockServlets()) {
-            return new WarmContext();
-        }
+        GenericApplicationContext context = type == WebApplicationType.SERVLET && canMockServlets()
+                ? mockServletContext()
+                : new AnnotationConfigApplicationContext();
+        ClassMetadata.register(context);
+        return context;
+    }
+
+    private static GenericApplicationContext mockServletContext() {
         Object context = instantiate(WEB_CONTEXT);
         new BeanWrapperImpl(context).setPropertyValue("servletContext", instantiate(MOCK_SERVLET_CONTEXT));
-        return (ConfigurableApplicationContext) context;
+        return (GenericApplicationContext) context;
     }
 
     private static Object instantiate(String className) {
         return BeanUtils.instantiateClass(ClassUtils.resolveClassName(className, Contexts.class.getClassLoader()));
-    }
-
-    /** Keeps Spring's caches of annotations and generic types, which the next context in this loader needs. */
-    private static final class WarmContext extends AnnotationConfigApplicationContext {
-        @Override
-        protected void resetCommonCaches() {}
     }
 }
