@@ -2,13 +2,16 @@ package io.clusterjar.agent;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Timeline;
+import io.clusterjar.junit5.RedisCluster;
 import io.clusterjar.simulation.Run;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,17 +23,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
+import org.springframework.beans.factory.annotation.Autowired;
 
 class SimulatedApplicationTest {
     @TempDir
@@ -74,6 +82,25 @@ class SimulatedApplicationTest {
         await().atMost(ofSeconds(60)).pollInterval(ofSeconds(1)).until(slow::isDone);
 
         assertThat(run.nowMs()).isBetween(50_000L, 52_000L);
+    }
+
+    @SimulatedApplication(value = Idle.class, packages = "org.awaitility", masters = 1, replicas = 0, seeds = "1")
+    void shouldSeparateTheStaticFieldsOfNamedPackages(Instance app, Run run) {
+        app.execute(() -> Awaitility.setDefaultTimeout(ofSeconds(1)));
+
+        assertThatThrownBy(() -> app.execute(() -> await().until(() -> false))).hasMessageContaining("within 1 sec");
+        assertThatThrownBy(() -> await().until(() -> false)).hasMessageContaining("within 10 sec");
+        assertThat(run.cluster().nodes()).hasSize(1);
+    }
+
+    @Nested
+    @RedisCluster(masters = 1)
+    class InAClassWithARealTimeCluster {
+        @SimulatedApplication(value = Idle.class, seeds = "1")
+        void shouldInjectTheSimulatedCluster(EmbeddedCluster cluster, Run run) {
+            assertThat(cluster).isSameAs(run.cluster());
+            assertThat(cluster.nodes()).hasSize(6);
+        }
     }
 
     /** Returns the exceptions of a class's tests and containers, in order. */
@@ -211,6 +238,10 @@ class SimulatedApplicationTest {
                 .singleElement()
                 .asString()
                 .contains("the constructor of ConstructorParameter must have no parameters");
+        assertThat(failures(InjectedField.class))
+                .singleElement()
+                .asString()
+                .contains("Cannot inject Idle into field injected");
         assertThat(failures(BadAttributes.class))
                 .map(Throwable::getMessage)
                 .containsExactlyInAnyOrder(
@@ -234,6 +265,22 @@ class SimulatedApplicationTest {
 
         @SimulatedApplication(Idle.class)
         void test() {}
+    }
+
+    @ExtendWith(Injector.class)
+    static class InjectedField {
+        @Autowired
+        Idle injected;
+
+        @SimulatedApplication(value = Idle.class, deployment = DeploymentType.STANDALONE, seeds = "1")
+        void test() {}
+    }
+
+    static class Injector implements TestInstancePostProcessor {
+        @Override
+        public void postProcessTestInstance(Object test, ExtensionContext context) {
+            ((InjectedField) test).injected = new Idle();
+        }
     }
 
     static class BadAttributes {
