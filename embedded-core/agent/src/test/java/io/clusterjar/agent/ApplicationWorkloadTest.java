@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 class ApplicationWorkloadTest {
@@ -216,6 +217,33 @@ class ApplicationWorkloadTest {
                 throw new AssertionError("in the background");
             });
             instances.run().await(failed::isDone, ofSeconds(1));
+        }
+    }
+
+    @Test
+    void shouldMuteTheJdkLoggerInTheSimulationUnlessLogsAreEnabled() {
+        List<String> logged = new ArrayList<>();
+        Logger logger = Logger.getLogger(Chatter.LOGGER);
+        logger.setFilter(record -> !logged.add(record.getMessage()));
+        try {
+            assertThat(run(RECORDER.scenario(Chatter.class), "").violation()).isEmpty();
+            logger.severe("outside");
+            System.setProperty("clusterjar.logs", "true");
+            assertThat(run(RECORDER.scenario(Chatter.class), "").violation()).isEmpty();
+        } finally {
+            System.clearProperty("clusterjar.logs");
+            logger.setFilter(null);
+        }
+
+        assertThat(logged).containsExactly("outside", "inside");
+    }
+
+    static final class Chatter implements Scenario {
+        static final String LOGGER = "com.example.chatter";
+
+        @Override
+        public void run(Instances instances) {
+            Logger.getLogger(LOGGER).severe("inside");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.clusterjar.agent.internal.boot;
 
 import io.clusterjar.agent.internal.entropy.EntropyRules;
+import io.clusterjar.agent.internal.loader.ApplicationLogs;
 import io.clusterjar.agent.internal.loader.Finalizers;
 import io.clusterjar.agent.internal.loader.Outside;
 import io.clusterjar.agent.internal.loader.ProcessExit;
@@ -42,7 +43,8 @@ final class Concerns {
         Finalizers.register(rules);
         Outside.register(rules);
 
-        // Fast starts
+        // Quiet and fast starts
+        ApplicationLogs.register(rules);
         SpringCaches.register(rules);
 
         return rules;

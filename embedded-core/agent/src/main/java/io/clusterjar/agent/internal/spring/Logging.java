@@ -1,6 +1,6 @@
 package io.clusterjar.agent.internal.spring;
 
-import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.agent.internal.loader.ApplicationLogs;
 import java.util.Objects;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -12,15 +12,13 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Configures the run's own copy of Logback or Log4j. It replaces Spring Boot's listener, which would also redirect
- * {@code java.util.logging} for the whole JVM. Logging is off unless the setting {@value #SETTING} is true.
+ * {@code java.util.logging} for the whole JVM. Logging is off unless {@link ApplicationLogs#areEnabled}.
  */
 final class Logging {
-    private static final String SETTING = "clusterjar.logs";
     /** The system property of an instance that holds its name. */
     private static final String INSTANCE = "clusterjar.instance";
 
-    private static final boolean ENABLED =
-            FrameworkDefaults.setting(SETTING, null).map(Boolean::parseBoolean).orElse(false);
+    private static final boolean ENABLED = ApplicationLogs.areEnabled();
     private static final LoggingSystem SYSTEM =
             LoggingSystem.get(Objects.requireNonNull(Logging.class.getClassLoader()));
     /** False if the application logs through the JDK, whose configuration belongs to the other tests. */
@@ -38,7 +36,7 @@ final class Logging {
 
     private Logging() {}
 
-    /** Silences logging, before Spring creates its first logger. */
+    /** Names the instance in log lines. Called before Spring logs anything, so that this class is initialized. */
     static void prepare(String instance) {
         System.setProperty(INSTANCE, instance);
     }
