@@ -15,6 +15,11 @@ import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.SocketOptions;
+import io.lettuce.core.SocketOptions.KeepAliveOptions;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -123,6 +128,55 @@ class LettuceTest {
 
         assertPassed(result);
         assertThat(result.probes()).contains("before the restart: 1", "after the restart: 4");
+    }
+
+    /** Reports when keepalive probes end an idle connection. */
+    public static final class KeepingAlive implements Application {
+        @Override
+        public void start(Instance instance) {
+            LettuceApp.silenceLogs();
+            KeepAliveOptions keepAlive = KeepAliveOptions.builder()
+                    .enable()
+                    .idle(Duration.ofSeconds(10))
+                    .interval(Duration.ofSeconds(2))
+                    .count(3)
+                    .build();
+            String port = instance.redis().nodes().get(0).split(":", -1)[1];
+            RedisClient client = RedisClient.create("redis://localhost:" + port);
+            client.setOptions(ClientOptions.builder()
+                    .socketOptions(SocketOptions.builder().keepAlive(keepAlive).build())
+                    .build());
+            StatefulRedisConnection<String, String> connection = client.connect();
+
+            instance.run().await(() -> !connection.isOpen(), Duration.ofSeconds(30));
+            instance.run().reached("closed after " + instance.run().nowMs() / 1000 + "s");
+        }
+    }
+
+    @Test
+    void shouldApplyKeepAliveOptions() {
+        SeedResult result = simulate(KeepingAlive.class, Duration.ofSeconds(30))
+                .runSeed(1, FaultPlan.parse("@1s+29s isolate client(app-1)"));
+
+        assertPassed(result);
+        assertThat(result.probes()).contains("closed after 17s"); // idle time counts from the fault
+    }
+
+    public static final class UsingTls implements Application {
+        @Override
+        public void start(Instance instance) {
+            LettuceApp.silenceLogs();
+            RedisClient.create("rediss://" + instance.redis().nodes().get(0)).connect();
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void shouldRefuseTls() {
+        SeedResult result = simulate(UsingTls.class, Duration.ofSeconds(1)).runSeed(1, FaultPlan.parse(""));
+
+        assertThat(result.violation().orElseThrow()).hasMessageContaining("of app-1 started a TLS handshake");
+        assertThat(result.remark()).as("the second run fails alike").isEmpty();
     }
 
     /** Writes to a master that is cut off from the other nodes. */

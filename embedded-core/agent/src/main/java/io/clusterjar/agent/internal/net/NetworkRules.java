@@ -104,6 +104,8 @@ public final class NetworkRules {
                     "jdk/internal/net/http/HttpClientImpl.sendAsync(Ljava/net/http/HttpRequest;"
                             + "Ljava/net/http/HttpResponse$BodyHandler;Ljava/net/http/HttpResponse$PushPromiseHandler;"
                             + "Ljava/util/concurrent/Executor;)Ljava/util/concurrent/CompletableFuture;");
+            // A client that cannot send needs no selector thread, whose end would depend on garbage collection.
+            rules.skipIf("jdk/internal/net/http/HttpClientImpl$SelectorManager.run()V", SocketHooks.class, SIMULATED);
         }
     }
 

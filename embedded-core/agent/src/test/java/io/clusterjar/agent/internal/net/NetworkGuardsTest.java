@@ -29,6 +29,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -128,6 +129,17 @@ class NetworkGuardsTest {
         assertFails(
                 "connected to " + hostAndPort,
                 (run, node) -> uri.toURL().openConnection(Proxy.NO_PROXY).connect());
+    }
+
+    @Test
+    void shouldAllowAnHttpClientUntilItSends() {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hostAndPort)).build();
+
+        NetworkRuns.assertPasses((run, node) -> {
+            assertThat(HttpClient.newHttpClient()).isNotNull();
+            run.sleep(Duration.ofSeconds(10));
+        });
+        assertFails("sent the HTTP request", (run, node) -> HttpClient.newHttpClient().sendAsync(request, BodyHandlers.discarding()).join());
     }
 
     @Test
