@@ -1,7 +1,7 @@
-package io.clusterjar.agent.internal.net;
+package io.clusterjar.agent.network;
 
-import static io.clusterjar.agent.internal.net.NetworkRuns.assertPasses;
-import static io.clusterjar.agent.internal.net.NetworkRuns.call;
+import static io.clusterjar.agent.network.NetworkRuns.assertPasses;
+import static io.clusterjar.agent.network.NetworkRuns.call;
 import static java.nio.channels.SelectionKey.OP_CONNECT;
 import static java.nio.channels.SelectionKey.OP_READ;
 import static java.nio.channels.SelectionKey.OP_WRITE;

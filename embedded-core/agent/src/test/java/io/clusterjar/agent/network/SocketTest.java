@@ -1,9 +1,9 @@
-package io.clusterjar.agent.internal.net;
+package io.clusterjar.agent.network;
 
-import static io.clusterjar.agent.internal.net.NetworkRuns.assertPasses;
-import static io.clusterjar.agent.internal.net.NetworkRuns.call;
-import static io.clusterjar.agent.internal.net.NetworkRuns.receive;
-import static io.clusterjar.agent.internal.net.NetworkRuns.send;
+import static io.clusterjar.agent.network.NetworkRuns.assertPasses;
+import static io.clusterjar.agent.network.NetworkRuns.call;
+import static io.clusterjar.agent.network.NetworkRuns.receive;
+import static io.clusterjar.agent.network.NetworkRuns.send;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,9 +1,10 @@
-package io.clusterjar.agent.internal.net;
+package io.clusterjar.agent.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.agent.internal.net.HostHooks;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.simulation.SeedResult;
 import java.io.IOException;
@@ -133,13 +134,16 @@ class NetworkGuardsTest {
 
     @Test
     void shouldAllowAnHttpClientUntilItSends() {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + hostAndPort)).build();
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create("http://" + hostAndPort)).build();
 
         NetworkRuns.assertPasses((run, node) -> {
             assertThat(HttpClient.newHttpClient()).isNotNull();
             run.sleep(Duration.ofSeconds(10));
         });
-        assertFails("sent the HTTP request", (run, node) -> HttpClient.newHttpClient().sendAsync(request, BodyHandlers.discarding()).join());
+        assertFails("sent the HTTP request", (run, node) -> HttpClient.newHttpClient()
+                .sendAsync(request, BodyHandlers.discarding())
+                .join());
     }
 
     @Test

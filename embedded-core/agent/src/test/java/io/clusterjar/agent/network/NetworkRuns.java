@@ -1,4 +1,4 @@
-package io.clusterjar.agent.internal.net;
+package io.clusterjar.agent.network;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertTrue;
