@@ -35,7 +35,7 @@ class ManualTest {
 
     private static final Pattern IMPORT = Pattern.compile("(?m)^import [^;]*;");
 
-    /** The test sources of all modules, and the shop sample. */
+    /** The test sources of all modules, and the sample applications. */
     private static List<Source> sources;
 
     private record Source(List<String> imports, String code) {
@@ -53,7 +53,7 @@ class ManualTest {
     @BeforeAll
     static void readSources() {
         sources = Repository.sourceDirectories().stream()
-                .map(src -> src.getParent().endsWith("shop") ? src : src.resolve("test"))
+                .map(src -> src.getParent().getParent().endsWith("samples") ? src : src.resolve("test"))
                 .flatMap(directory -> files(directory, Integer.MAX_VALUE, ".java"))
                 .map(file -> Source.of(read(file)))
                 .toList();
