@@ -25,7 +25,7 @@ class ClientConfiguration {
     LettuceClientOptionsBuilderCustomizer topologyRefresh(@Value("${billing.fix.topology-refresh}") boolean enabled) {
         ClusterTopologyRefreshOptions.Builder refresh = ClusterTopologyRefreshOptions.builder();
         if (enabled) {
-            refresh.enablePeriodicRefresh(Duration.ofSeconds(10)); // Lettuce 7 enables the adaptive triggers itself
+            refresh.enablePeriodicRefresh(Duration.ofSeconds(30)); // Lettuce 7 enables the adaptive triggers itself
         } else {
             refresh.disableAllAdaptiveRefreshTriggers();
         }

@@ -1,0 +1,74 @@
+package com.example.billing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.agent.ApplicationWorkload;
+import io.clusterjar.simulation.SeedResult;
+import io.clusterjar.simulation.Simulation;
+import io.clusterjar.simulation.plan.FaultPlan;
+import java.time.Duration;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks that the rules of {@link BillingTest} find each bug, and that its fix removes the failure. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BugSearchTest {
+    private static final int MAX_SEEDS = 200;
+    /** Enough to remove the irrelevant faults. More runs would also shorten the others. */
+    private static final int SHRINKING_RUNS = 20;
+
+    private static final Duration SHORT = Duration.ofSeconds(20);
+
+    /** Its copies share their class loaders, so only the first run loads Spring. */
+    private final ApplicationWorkload billing = ApplicationWorkload.of(BillingApplication.class);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DOUBLE_CHARGE   | @2s+5s partition all clients oneWay=true
+            TWO_LOCK_OWNERS | @1s+9s pause client(app-1); @10.5s+9s pause client(app-2)
+            STALE_TOPOLOGY  | @6s+0s address master(k256) permanent=true
+            STALE_CACHE     | @4.546s+0s address master(k144) permanent=true
+            """)
+    void shouldFailOnlyWithoutTheFixWhenKnownFaultsAreInjected(Bug bug, String steps) {
+        FaultPlan plan = FaultPlan.parse(steps);
+
+        assertShows(bug, bug.simulation(billing, false).duration(SHORT).runSeed(8, plan));
+        assertPassed(bug.simulation(billing, true).duration(SHORT).runSeed(8, plan));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource
+    void shouldFindShrinkAndReplayTheBugWhenTheFaultsAreRandom(Bug bug) {
+        Simulation buggy = bug.simulation(billing, false);
+        SeedResult failure = LongStream.rangeClosed(1, MAX_SEEDS)
+                .mapToObj(buggy::runSeed)
+                .filter(result -> !result.passed())
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(MAX_SEEDS + " seeds did not find " + bug));
+        assertShows(bug, failure);
+
+        SeedResult shrunk = buggy.shrink(failure, SHRINKING_RUNS).after();
+        assertThat(shrunk.plan().steps()).hasSizeBetween(1, 3);
+
+        SeedResult replayed = buggy.replay(shrunk.replayLine());
+        assertShows(bug, replayed);
+        assertThat(replayed.traceHash()).isEqualTo(shrunk.traceHash());
+
+        Simulation fixed = bug.simulation(billing, true);
+        LongStream.rangeClosed(1, failure.seed()).mapToObj(fixed::runSeed).forEach(BugSearchTest::assertPassed);
+    }
+
+    private static void assertShows(Bug bug, SeedResult result) {
+        assertThat(result.violation()).as(result::report).isPresent();
+        assertThat(result.violation().orElseThrow()).hasMessageContaining(bug.symptom());
+    }
+
+    private static void assertPassed(SeedResult result) {
+        assertThat(result.violation()).as(result::report).isEmpty();
+    }
+}
