@@ -61,6 +61,9 @@ public interface ClusterClock {
      * instant of the timeout. A long advance runs every reconnect attempt. It fails if a callback blocks one of
      * Lettuce's threads for 30 seconds. {@link #speed(double)} does not wait for clients.
      *
+     * <p>An advance waits for an application thread only if {@link Await#inBackground} started it. A command that
+     * another thread is just sending can time out before it has left the client.
+     *
      * <p>TCP connect timeouts and topology refresh intervals stay in real time. A synchronous call also gives up after
      * its timeout in real time. While the clock is frozen, Lettuce reconnects only during an advance. Before Lettuce
      * 6.5, set {@code TimeoutOptions.enabled()} in the client options.

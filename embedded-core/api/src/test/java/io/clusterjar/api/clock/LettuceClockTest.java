@@ -113,11 +113,8 @@ class LettuceClockTest {
     @Test
     void shouldAdvanceWhenTheClientIsNeverIdle() {
         AtomicBoolean stop = new AtomicBoolean();
-        CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
-            while (!stop.get()) {
-                connection.sync().incr("n");
-            }
-        });
+        CompletableFuture<Void> load = new CompletableFuture<>();
+        incrementUntil(stop, load);
         try {
             redis.await().until("the load has started", () -> redis.node(0).execute("GET", "n") != null);
             redis.clock().advance(Duration.ofMinutes(3));
@@ -126,6 +123,23 @@ class LettuceClockTest {
         }
 
         assertThat(load).succeedsWithin(Duration.ofSeconds(60));
+    }
+
+    private void incrementUntil(AtomicBoolean stop, CompletableFuture<Void> ended) {
+        connection
+                .async()
+                .incr("n")
+                .whenCompleteAsync(
+                        (value, failure) -> {
+                            if (failure != null) {
+                                ended.completeExceptionally(failure);
+                            } else if (stop.get()) {
+                                ended.complete(null);
+                            } else {
+                                incrementUntil(stop, ended);
+                            }
+                        },
+                        resources.eventExecutorGroup());
     }
 
     @Test

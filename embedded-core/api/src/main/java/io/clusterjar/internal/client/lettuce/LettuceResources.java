@@ -75,12 +75,16 @@ public final class LettuceResources {
         return version == null ? "an unknown version of Lettuce" : "Lettuce " + version;
     }
 
-    /** Returns a {@code NettyCustomizer} that registers the event loop of each new channel. */
+    /** Returns a {@code NettyCustomizer} that registers all event loops of a client, since a reconnect can use any. */
     private static Object addingEventLoops(Class<?> type, Object original, PacedClients clients) {
         return Reflection.implement(type, (self, method, arguments) -> {
-            if (method.getName().equals("afterChannelInitialized")) {
-                Method eventLoop = method.getParameterTypes()[0].getMethod("eventLoop");
-                clients.addExecutor((ScheduledExecutorService) eventLoop.invoke(arguments[0]));
+            if (method.getName().equals("afterBootstrapInitialized")) {
+                Object config =
+                        method.getParameterTypes()[0].getMethod("config").invoke(arguments[0]);
+                for (Object eventLoop :
+                        (Iterable<?>) config.getClass().getMethod("group").invoke(config)) {
+                    clients.addExecutor((ScheduledExecutorService) eventLoop);
+                }
             }
             return Reflection.call(method, original, arguments);
         });
