@@ -154,6 +154,26 @@
           <groupId>org.junit.platform</groupId>
           <artifactId>junit-platform-launcher</artifactId>
         </dependency>
+        <!-- The simulated applications. -->
+        <dependency>
+          <groupId>io.clusterjar</groupId>
+          <artifactId>clusterjar-agent</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.redisson</groupId>
+          <artifactId>redisson</artifactId>
+          <version>${redisson.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-data-redis</artifactId>
+          <version>${spring-boot.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-autoconfigure</artifactId>
+          <version>${spring-boot.version}</version>
+        </dependency>
         <!-- The peers for start-up time. -->
         <dependency>
           <groupId>com.github.fppt</groupId>

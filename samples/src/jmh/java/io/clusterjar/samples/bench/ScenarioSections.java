@@ -1,7 +1,9 @@
 package io.clusterjar.samples.bench;
 
+import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,6 +39,30 @@ final class ScenarioSections {
         report.heading("Virtual time");
         report.paragraph("Medians after a warm-up, for a 3+3 cluster on one thread.");
         write(report, List.of(), VirtualTimeScenario.class);
+    }
+
+    void writeApplications(Report report) throws IOException, InterruptedException {
+        report.heading("Simulated applications");
+        report.paragraph(
+                """
+                One instance sends a `SET` and a `GET` in each simulated second to a 3+3 cluster, under %d minutes of the
+                standard fault mix. A seed includes the start of the application and the cluster's recovery. Each stack
+                has its own JVM with the agent, and runs one seed at a time: %d to warm up, and as many for the median.
+                """.formatted(ApplicationScenario.DURATION.toMinutes(), ApplicationScenario.seeds(sizes.rounds())));
+        Path agent =
+                ChildJvms.locate(List.of(ApplicationWorkload.class.getName())).get(0);
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("Stack", "Simulated seconds per second", "Time per seed", "First seed of a JVM"));
+        for (ApplicationScenario.Stack stack : ApplicationScenario.Stack.values()) {
+            ChildJvms.Outcome outcome = jvms.runWithAllLibraries(
+                    List.of("-javaagent:" + agent), ApplicationScenario.class, stack, sizes.rounds());
+            rows.add(List.of(
+                    stack.label(),
+                    Report.rounded(outcome.figure("speed")),
+                    Report.time(outcome.figure("seed")),
+                    Report.time(outcome.figure("first"))));
+        }
+        report.table(rows);
     }
 
     void writeChronicle(Report report) throws IOException, InterruptedException {
