@@ -59,7 +59,7 @@ public interface Instance {
     <T extends @Nullable Object> CompletableFuture<T> submit(Callable<T> task);
 
     /**
-     * Returns the bean of this type. The only bean of a plain application is its {@link Application} object.
+     * Returns the bean of this type, or the {@code ApplicationContext} itself. The only bean of a plain application is its {@link Application} object.
      *
      * @throws IllegalStateException if the caller is not a thread of this instance, where the bean's code would escape
      *     the instance's faults; use {@link #call}, {@link #execute} or {@link #submit}
