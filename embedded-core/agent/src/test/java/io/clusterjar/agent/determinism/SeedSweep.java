@@ -5,7 +5,6 @@ import io.clusterjar.agent.DeploymentType;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Seeds;
 import io.clusterjar.simulation.Simulation;
-import io.clusterjar.simulation.plan.FaultMix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +48,7 @@ public final class SeedSweep {
         }
         DeploymentType type = DeploymentType.valueOf(
                 System.getProperty("sweep.deployment", "cluster").toUpperCase(Locale.ROOT));
-        Simulation simulation = Stack.valueOf(args[0].toUpperCase(Locale.ROOT)).simulation(type, FaultMix.standard());
+        Simulation simulation = Stack.valueOf(args[0].toUpperCase(Locale.ROOT)).simulation(type);
         List<Long> seeds = inOrder(Seeds.parse("SEEDS", args[1]).all(), args[2]);
         SortedMap<Long, String> lines = new TreeMap<>();
         int failed = 0;

@@ -26,14 +26,14 @@ enum Stack {
     }
 
     /** Returns a simulation with new class loaders. Its runs share them. */
-    Simulation simulation(DeploymentType type, FaultMix faults) {
+    Simulation simulation(DeploymentType type) {
         return Deployments.of(type)
                 .duration(DURATION)
-                .faults(faults)
+                .faults(FaultMix.standard())
                 .workload(ApplicationWorkload.of(application).instances(2));
     }
 
     Simulation simulation() {
-        return simulation(DeploymentType.CLUSTER, FaultMix.standard());
+        return simulation(DeploymentType.CLUSTER);
     }
 }

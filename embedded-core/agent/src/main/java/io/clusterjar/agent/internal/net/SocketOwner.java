@@ -123,6 +123,7 @@ final class SocketOwner implements VirtualConnection.Owner {
             throw NetworkGuards.tls(task);
         }
         written |= length > 0;
+        task.pacing().onWrite();
         process.scheduler().runtime().trace().bytes(process.name(), threadName(), "writes", bytes, offset, length);
     }
 

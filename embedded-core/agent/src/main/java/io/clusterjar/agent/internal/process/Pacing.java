@@ -13,6 +13,16 @@ public final class Pacing {
     private static final long MIN_YIELD_NS = 1_000;
     private static final long MAX_YIELD_NS = 1_000_000;
 
+    /** The round trip of a fast network, which each write costs once a process has used up its free writes. */
+    private static final long WRITE_NS = 250_000;
+
+    private static final int FREE_WRITES = 4_000;
+
+    /** The time until which the writes of all threads keep a process busy. */
+    private static final class Writes {
+        long busyUntilNs = Long.MIN_VALUE;
+    }
+
     private final Task task;
     private int loopIterationsLeft;
     private int emptyPolls;
@@ -38,6 +48,24 @@ public final class Pacing {
      */
     public static boolean countsLoops() {
         return TaskLookup.hasSuspects();
+    }
+
+    /**
+     * Counts a write to a socket. A healthy network has almost no latency, so a client that retries without a delay
+     * would otherwise send millions of requests per virtual second.
+     */
+    public void onWrite() {
+        long nowNs = task.process().scheduler().nowNs();
+        writes().busyUntilNs = Math.max(busyUntilNs(), nowNs - FREE_WRITES * WRITE_NS) + WRITE_NS;
+    }
+
+    /** Returns the earliest time at which the task learns of input. */
+    long busyUntilNs() {
+        return writes().busyUntilNs;
+    }
+
+    private Writes writes() {
+        return task.process().attachment(Writes.class, process -> new Writes());
     }
 
     /** Counts one backward jump in application code. */

@@ -162,7 +162,11 @@ public final class Task extends SimThread {
      * @throws KilledError if the process is killed
      */
     public Wake block(long untilNs) {
-        return block(Wait.SIGNAL, null, untilNs);
+        Wake reason = block(Wait.SIGNAL, null, untilNs);
+        if (reason == Wake.SIGNAL && pacing.busyUntilNs() > scheduler.nowNs()) {
+            yieldUntil(Math.min(pacing.busyUntilNs(), untilNs));
+        }
+        return reason;
     }
 
     @Override
