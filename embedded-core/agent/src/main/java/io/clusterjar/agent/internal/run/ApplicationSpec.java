@@ -4,6 +4,7 @@ import io.clusterjar.access.AppWorkload;
 import io.clusterjar.agent.Application;
 import io.clusterjar.agent.ApplicationWorkload;
 import io.clusterjar.agent.Scenario;
+import io.clusterjar.agent.internal.boot.SetupCheck;
 import io.clusterjar.agent.internal.loader.LoaderPool;
 import io.clusterjar.simulation.Run;
 import java.util.Collections;
@@ -28,6 +29,7 @@ public record ApplicationSpec(
 
     /** Returns a workload with one instance and its own class loaders. */
     public static ApplicationSpec of(Class<?> application) {
+        SetupCheck.requireUnnamedModule(application);
         Launcher.check(Objects.requireNonNull(application, "application"));
         return of(application, new LoaderPool(application.getClassLoader(), ownPackages(application)));
     }
