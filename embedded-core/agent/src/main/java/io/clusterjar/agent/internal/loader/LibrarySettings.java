@@ -22,6 +22,8 @@ final class LibrarySettings {
             // Netty behaves alike on every JDK, and causes no warning about sun.misc.Unsafe.
             entry("io.netty.noUnsafe", "true"),
             entry("io.netty.noKeySetOptimization", "true"),
+            // Kryo, the default codec of Redisson, would cause the same warning.
+            entry("kryo.unsafe", "false"),
             // Channel IDs contain these values.
             entry("io.netty.machineId", "02:00:00:00:00:01"),
             entry("io.netty.processId", "1"),
