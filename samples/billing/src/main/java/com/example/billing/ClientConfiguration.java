@@ -37,6 +37,7 @@ class ClientConfiguration {
         List<String> nodes = properties.getCluster().getNodes();
         Config config = new Config()
                 .setLazyInitialization(true) // the service also starts while Redis is down
+                .setUseScriptCache(false) // with EVALSHA, ASK and NOSCRIPT alternate while the slot migrates
                 .setLockWatchdogTimeout(5_000); // another instance takes over 5s after the owner dies
         config.useClusterServers()
                 .setMasterConnectionMinimumIdleSize(1)
