@@ -23,6 +23,7 @@ final class MonitorVisitor extends ClassVisitor {
     private final Hook beforeEnter;
     private final Hook substitute;
     private final boolean substitutes;
+    private boolean changesModifiers;
 
     MonitorVisitor(ClassVisitor next, ClassContext context, Hook beforeEnter, Hook substitute) {
         super(Opcodes.ASM9, next);
@@ -33,8 +34,17 @@ final class MonitorVisitor extends ClassVisitor {
     }
 
     @Override
+    public void visitEnd() {
+        if (changesModifiers) {
+            SerialVersion.preserve(context, cv);
+        }
+        super.visitEnd();
+    }
+
+    @Override
     public MethodVisitor visitMethod(int access, String name, String descriptor, String generic, String[] exceptions) {
         boolean split = (access & (Opcodes.ACC_SYNCHRONIZED | Opcodes.ACC_NATIVE)) == Opcodes.ACC_SYNCHRONIZED;
+        changesModifiers |= split;
         int outerAccess = split ? access & ~Opcodes.ACC_SYNCHRONIZED : access;
         return new MethodVisitor(Opcodes.ASM9, super.visitMethod(outerAccess, name, descriptor, generic, exceptions)) {
             @Override

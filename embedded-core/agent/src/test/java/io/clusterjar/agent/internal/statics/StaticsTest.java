@@ -162,6 +162,26 @@ class StaticsTest {
         int amount;
     }
 
+    @SuppressWarnings("serial") // The test compares the default.
+    protected static class Basket implements Serializable, Cloneable {
+        static final List<String> STATES = List.of("open");
+        private static int created;
+        private transient int reads;
+        private volatile String owner = "nobody";
+
+        static synchronized int create() {
+            return ++created;
+        }
+
+        public synchronized String owner(String... prefixes) {
+            return prefixes.length + owner + reads++;
+        }
+
+        void owner(int number) {
+            owner = "customer-" + number;
+        }
+    }
+
     static final class Uses {
         static Object primitives() {
             Counters.share += 0.5;
@@ -255,7 +275,9 @@ class StaticsTest {
         }
 
         static Object serialVersion() {
-            return ObjectStreamClass.lookup(Order.class).getSerialVersionUID();
+            return List.of(
+                    ObjectStreamClass.lookup(Order.class).getSerialVersionUID(),
+                    ObjectStreamClass.lookup(Basket.class).getSerialVersionUID());
         }
 
         static Object fieldOfJar() {
