@@ -68,6 +68,9 @@ class NetworkGuardsTest {
 
         assertThat(result.violation().orElseThrow().getMessage())
                 .contains("Thread main of app-1 ", message, "at " + NetworkGuardsTest.class.getName() + ".");
+        Throwable failure = result.violation().orElseThrow().getCause();
+        assertThat(failure.getClass().getSimpleName()).isEqualTo("OutsideSimulationException");
+        assertThat(failure.getStackTrace()).isEmpty();
     }
 
     @Test
@@ -125,7 +128,7 @@ class NetworkGuardsTest {
         HttpClient createdOutside = HttpClient.newHttpClient();
 
         assertFails(
-                "sent the HTTP request " + uri + " GET",
+                "sent the HTTP request GET " + uri + ",",
                 (run, node) -> createdOutside.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding()));
         assertFails(
                 "connected to " + hostAndPort,

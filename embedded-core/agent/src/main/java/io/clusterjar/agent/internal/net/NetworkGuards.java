@@ -3,6 +3,7 @@ package io.clusterjar.agent.internal.net;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.engine.port.net.Address;
 import java.net.InetSocketAddress;
+import java.net.http.HttpRequest;
 
 /**
  * Hooks that fail the run before a simulated thread communicates with anything outside the simulation. The failure is
@@ -41,8 +42,9 @@ public final class NetworkGuards {
     }
 
     public static void onHttpRequest(Object client, Object request) {
-        if (Task.running() != null) {
-            forbid("sent the HTTP request " + request + ", whose server is outside the simulation."
+        if (Task.running() != null && request instanceof HttpRequest http) {
+            forbid("sent the HTTP request " + http.method() + " " + http.uri()
+                    + ", whose server is outside the simulation."
                     + " Replace the HTTP client with an in-memory fake in this test");
         }
     }
@@ -66,17 +68,21 @@ public final class NetworkGuards {
     private static void forbid(String reason) {
         Task task = Task.running();
         if (task != null) {
-            throw task.fail(reason);
+            throw fail(task, reason);
         }
+    }
+
+    private static Error fail(Task task, String reason) {
+        return task.fail(reason, OutsideSimulationException::new);
     }
 
     static Error outsideConnection(Task task, InetSocketAddress target) {
         String address = new Address(target.getHostString(), target.getPort()).toBracketedString();
-        return task.fail("connected to " + address + ", which is outside the simulation." + remedy(task));
+        return fail(task, "connected to " + address + ", which is outside the simulation." + remedy(task));
     }
 
     static Error outsideHost(Task task, String host) {
-        return task.fail("resolved the host name " + host + ", which is outside the simulation." + remedy(task));
+        return fail(task, "resolved the host name " + host + ", which is outside the simulation." + remedy(task));
     }
 
     private static String remedy(Task task) {
@@ -86,16 +92,20 @@ public final class NetworkGuards {
     }
 
     static Error realSocket(Task task) {
-        return task.fail("used a real socket, which was opened outside the simulation or goes through a proxy."
-                + " Create Redis clients inside the application, and replace other clients with in-memory fakes");
+        return fail(
+                task,
+                "used a real socket, which was opened outside the simulation or goes through a proxy."
+                        + " Create Redis clients inside the application, and replace other clients with in-memory fakes");
     }
 
     static Error unixSocket(Task task) {
-        return task.fail("opened a Unix domain socket. A simulation has only TCP. Connect to a host and port");
+        return fail(task, "opened a Unix domain socket. A simulation has only TCP. Connect to a host and port");
     }
 
     static Error tls(Task task) {
-        return task.fail("started a TLS handshake. Simulated nodes accept only plain connections, even if the"
-                + " deployment enables TLS. Disable TLS in the client for this test");
+        return fail(
+                task,
+                "started a TLS handshake. Simulated nodes accept only plain connections, even if the"
+                        + " deployment enables TLS. Disable TLS in the client for this test");
     }
 }

@@ -6,6 +6,7 @@ import io.clusterjar.runtime.simthread.SimThreadStuckException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of a {@link SimProcess}. Methods that block are called on the thread itself. */
@@ -409,16 +410,21 @@ public final class Task extends SimThread {
      * @param reason a sentence without its subject, such as "opened a socket to example.com:80"
      */
     public Error fail(String reason) {
-        failLater(reason);
+        return fail(reason, SimThreadStuckException::new);
+    }
+
+    /** Like {@link #fail(String)}, with a function that creates the run's failure from its message. */
+    public Error fail(String reason, Function<String, RuntimeException> failure) {
+        failLater(reason, failure);
         kill();
         return new KilledError();
     }
 
     /** Like {@link #fail}, but the thread continues until it next blocks. */
-    public void failLater(String reason) {
+    public void failLater(String reason, Function<String, RuntimeException> failure) {
         if (!killed) {
             outsideDepth++;
-            scheduler.fail(new SimThreadStuckException(describe(reason)));
+            scheduler.fail(failure.apply(describe(reason)));
             outsideDepth--;
         }
     }

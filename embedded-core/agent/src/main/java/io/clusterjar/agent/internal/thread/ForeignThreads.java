@@ -40,7 +40,7 @@ final class ForeignThreads {
             if (hasFrame(foreign, "java.util.concurrent.ThreadPoolExecutor", "getTask")
                     || hasFrame(foreign, "java.util.concurrent.ForkJoinPool", "awaitWork")) {
                 // The caller is inside a lock of the foreign executor, so it unwinds only when it next blocks.
-                caller.failLater("passed work to thread " + foreign.getName() + ADVICE);
+                caller.failLater("passed work to thread " + foreign.getName() + ADVICE, SimThreadStuckException::new);
             }
         } finally {
             Task.reenter(task);
