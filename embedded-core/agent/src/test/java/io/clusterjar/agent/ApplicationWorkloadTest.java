@@ -12,7 +12,10 @@ import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -225,6 +228,9 @@ class ApplicationWorkloadTest {
         List<String> logged = new ArrayList<>();
         Logger logger = Logger.getLogger(Chatter.LOGGER);
         logger.setFilter(record -> !logged.add(record.getMessage()));
+        PrintStream console = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
         try {
             assertThat(run(RECORDER.scenario(Chatter.class), "").violation()).isEmpty();
             logger.severe("outside");
@@ -233,9 +239,11 @@ class ApplicationWorkloadTest {
         } finally {
             System.clearProperty("clusterjar.logs");
             logger.setFilter(null);
+            System.setOut(console);
         }
 
         assertThat(logged).containsExactly("outside", "inside");
+        assertThat(printed.toString(StandardCharsets.UTF_8)).containsOnlyOnce("===== clusterjar: a run of seed ");
     }
 
     static final class Chatter implements Scenario {

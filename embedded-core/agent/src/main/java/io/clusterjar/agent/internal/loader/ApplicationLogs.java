@@ -27,6 +27,14 @@ public final class ApplicationLogs {
                 .orElse(false);
     }
 
+    /** Prints a heading if the logs are enabled, because a failing seed is run more than once. */
+    @SuppressWarnings("SystemOut") // Spring Boot's console log goes there too.
+    public static void printHeading(long seed) {
+        if (areEnabled()) {
+            System.out.println("===== clusterjar: a run of seed " + seed + " starts; a failing seed is repeated =====");
+        }
+    }
+
     /** Returns true if a record of this logger is dropped. The deployment's own loggers are never muted. */
     public static boolean isMuted(Object logger) {
         return Task.current() != null

@@ -6,6 +6,7 @@ import io.clusterjar.agent.Instance;
 import io.clusterjar.agent.Instances;
 import io.clusterjar.agent.RedisAddresses;
 import io.clusterjar.agent.internal.loader.ApplicationLoader;
+import io.clusterjar.agent.internal.loader.ApplicationLogs;
 import io.clusterjar.agent.internal.loader.LoaderPool;
 import io.clusterjar.agent.internal.process.Scheduler;
 import io.clusterjar.agent.internal.process.SimProcess;
@@ -64,6 +65,7 @@ final class ApplicationRun implements Instances {
         if (!instances.isEmpty()) {
             throw new IllegalStateException("A run can have only one ApplicationWorkload");
         }
+        ApplicationLogs.printHeading(run.seed());
         for (String name : spec.instanceNames()) {
             instances.add(new SimulatedInstance(this, name));
         }
