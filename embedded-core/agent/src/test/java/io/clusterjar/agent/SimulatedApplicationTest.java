@@ -15,14 +15,17 @@ import io.clusterjar.junit5.RedisCluster;
 import io.clusterjar.simulation.Run;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,6 +42,9 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 import org.springframework.beans.factory.annotation.Autowired;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
 
 class SimulatedApplicationTest {
     @TempDir
@@ -174,6 +180,65 @@ class SimulatedApplicationTest {
         assertThat(failures(Restarts.class, "clusterjar.replay", line.strip()))
                 .singleElement()
                 .satisfies(failure -> assertThat(failure).hasMessageStartingWith("expected: <1> but was: <2>"));
+    }
+
+    @Test
+    void shouldReportTheFailureAndRequestsOfTheShrunkRun() throws IOException {
+        String report =
+                failures(Locks.class, "clusterjar.shrink", "true").get(0).getMessage();
+
+        assertThat(report).startsWith("failed with 2 faults").contains("  failure: failed with 0 faults");
+        assertThat(timeline("-seed-1-shrunk.jsonl")).contains("SET lock");
+    }
+
+    @Test
+    void shouldShowRepliesWithoutChangingTheRun() throws IOException {
+        String plain = failures(Locks.class).get(0).getMessage();
+        String withReplies = failures(LocksWithReplies.class).get(0).getMessage();
+
+        assertThat(withReplies.lines().filter(line -> line.contains("clusterjar-replay:")))
+                .singleElement()
+                .satisfies(line -> assertThat(plain).contains(line));
+        assertThat(timeline("LocksWithReplies.test-seed-1.jsonl"))
+                .containsPattern("SET lock -\\S+ OK")
+                .containsPattern("SET lock -\\S+ nil");
+    }
+
+    private String timeline(String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return Files.readString(
+                    files.filter(file -> (file.getParent().getFileName() + "." + file.getFileName()).endsWith(suffix))
+                            .findFirst()
+                            .orElseThrow());
+        }
+    }
+
+    static class Locks {
+        static final String FAULTS = "@1s+1s pause client(app-1); @3s+1s pause node-1";
+
+        @SimulatedApplication(value = Idle.class, deployment = DeploymentType.STANDALONE, faults = FAULTS, seeds = "1")
+        void test(Instance app, Run run) {
+            app.execute(() -> {
+                try (Jedis jedis =
+                        new Jedis(HostAndPort.from(app.redis().nodes().get(0)))) {
+                    jedis.set("lock", "a", SetParams.setParams().nx());
+                    jedis.set("lock", "b", SetParams.setParams().nx());
+                }
+            });
+            throw new AssertionError("failed with " + run.plan().steps().size() + " faults");
+        }
+    }
+
+    static class LocksWithReplies {
+        @SimulatedApplication(
+                value = Idle.class,
+                deployment = DeploymentType.STANDALONE,
+                faults = Locks.FAULTS,
+                seeds = "1")
+        void test(Instance app, Run run) {
+            run.deployment().journal().showInTimeline();
+            new Locks().test(app, run);
+        }
     }
 
     static class Restarts {

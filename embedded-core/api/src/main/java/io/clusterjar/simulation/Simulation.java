@@ -311,7 +311,8 @@ public final class Simulation {
     }
 
     /**
-     * Repeats a run and returns its timeline, with any violation marked at the end.
+     * Repeats a run and returns its timeline, with any violation marked at the end. The repeated run records
+     * requests, unless the builder or {@code clusterjar.record-requests} turns that off.
      * {@link SimulationResult#assertPassed} writes the timelines of the first failing seeds automatically.
      *
      * <pre>{@code

@@ -3,6 +3,7 @@ package io.clusterjar.simulation;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Timeline;
 import io.clusterjar.engine.util.TextHash;
+import io.clusterjar.frameworks.DefaultRecording;
 import io.clusterjar.internal.TimelineReports;
 import io.clusterjar.internal.report.ReportText;
 import java.io.UncheckedIOException;
@@ -88,6 +89,9 @@ final class TimelineFiles {
     static Timeline timelineOf(SimulationSettings settings, SeedResult original, StringBuilder remarks) {
         SeedRun run = SeedRun.start(settings, original.seed(), original.plan(), null);
         try (RedisDeployment deployment = run.deployment()) {
+            if (DefaultRecording.isEnabled(null)) {
+                DefaultRecording.enable(deployment);
+            }
             SeedResult repeated = run.play(settings.workload);
             Timeline timeline = deployment.timeline();
             repeated.violation()

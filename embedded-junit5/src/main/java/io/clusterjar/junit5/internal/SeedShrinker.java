@@ -18,6 +18,8 @@ public final class SeedShrinker {
     /** The setting that enables shrinking. It is opt-in because it can take hundreds of runs per failure. */
     public static final String PARAMETER = "clusterjar.shrink";
 
+    private static final int MAX_FAILURE_CHARS = 300;
+
     private SeedShrinker() {}
 
     static boolean isEnabled(ExtensionContext context) {
@@ -53,11 +55,24 @@ public final class SeedShrinker {
                 .append(" set to\n")
                 .append(minimal.replayLine())
                 .append('\n');
+        out.append("  failure: ").append(failureLine(minimal)).append('\n');
         minimal.plan()
                 .steps()
                 .forEach(step -> out.append("  fault ").append(step).append('\n'));
         shrunk.deploymentChange().ifPresent(change -> out.append(change).append('\n'));
         return out.toString();
+    }
+
+    /** Returns the failure on one line. Its values can differ from those of the original run. */
+    private static String failureLine(SeedResult result) {
+        Throwable failure = SeedReport.cause(result.violation().orElseThrow());
+        String message = failure.getMessage();
+        String line = (failure instanceof AssertionError && message != null ? message : failure.toString())
+                .strip()
+                .replaceAll("\\s+", " ");
+        return line.codePointCount(0, line.length()) <= MAX_FAILURE_CHARS
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, MAX_FAILURE_CHARS)) + "...";
     }
 
     /** Returns true if both failures have the same type and come from the same line of the test method's class. */
