@@ -35,7 +35,9 @@ import io.clusterjar.simulation.Workload;
  * </ul>
  *
  * <p>A workload is immutable and thread-safe, and needs no closing. All workloads derived from one {@link #of} call
- * reuse the same class loaders, which makes later runs much faster than the first. Do not implement this interface.
+ * reuse the same class loaders, which makes later runs much faster than the first.
+ *
+ * <p>Do not implement or extend this interface. Later versions may add methods.
  *
  * @since 0.2.0
  */

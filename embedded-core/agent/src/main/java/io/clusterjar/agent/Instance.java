@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * long total = instance.call(() -> instance.bean(Orders.class).place("book"));
  * }</pre>
  *
+ * <p>Do not implement or extend this interface. Later versions may add methods.
+ *
  * @since 0.2.0
  */
 public interface Instance {

@@ -6,6 +6,8 @@ import java.util.List;
 /**
  * The instances of a simulated application, as a test sees them. Use this object only on the threads of its run.
  *
+ * <p>Do not implement or extend this interface. Later versions may add methods.
+ *
  * @since 0.2.0
  */
 public interface Instances {

@@ -6,6 +6,8 @@ import java.util.Optional;
 /**
  * The settings that a client needs to connect to the simulated deployment. They do not change during a run.
  *
+ * <p>Do not implement or extend this interface. Later versions may add methods.
+ *
  * @since 0.2.0
  */
 public interface RedisAddresses {
