@@ -65,11 +65,23 @@ class PublishedArtifactsTest {
                     .toList();
         }
 
+        /** Returns the patterns of the dependencies that the Shade plugin moves into the jar. */
+        private List<String> contained() {
+            NodeList sets = project.getElementsByTagName("artifactSet");
+            return IntStream.range(0, sets.getLength())
+                    .mapToObj(index -> children((Element) sets.item(index), "includes"))
+                    .flatMap(List::stream)
+                    .flatMap(includes -> children(includes, "include").stream())
+                    .map(Element::getTextContent)
+                    .toList();
+        }
+
         /** Returns the dependencies that users inherit. */
         List<String> inheritedDependencies() {
             return dependencies(project).stream()
                     .filter(it -> List.of("", "compile", "runtime").contains(text(it, "scope"))
-                            && !text(it, "optional").equals("true"))
+                            && !text(it, "optional").equals("true")
+                            && !contained().contains(text(it, "groupId") + ":*"))
                     .map(it -> text(it, "artifactId"))
                     .toList();
         }
