@@ -39,7 +39,8 @@ public class Accounts {
         return redis.opsForHash().increment(key(customer), TOTAL, cents);
     }
 
-    /** Returns the customer's total in cents. */
+    /** Returns the customer's total in cents. After a node lost power, an idle connection fails on its next use. */
+    @Retryable(includes = DataAccessException.class, maxRetries = 1, delay = 500)
     public long total(String customer) {
         String total = redis.<String, String>opsForHash().get(key(customer), TOTAL);
         return total == null ? 0 : Long.parseLong(total);
