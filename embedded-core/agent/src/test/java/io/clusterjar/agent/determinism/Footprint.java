@@ -7,7 +7,14 @@ import javax.management.ObjectName;
 
 /** What the JVM holds after a full collection, in which it also counts the reachable objects of some classes. */
 record Footprint(
-        int threads, long loaders, int classes, long processes, long springContexts, long heapMb, long directBytes) {
+        int threads,
+        long loaders,
+        int classes,
+        long processes,
+        long springContexts,
+        long eventLoops,
+        long heapMb,
+        long directBytes) {
 
     static Footprint measure() throws JMException {
         String histogram = (String) ManagementFactory.getPlatformMBeanServer()
@@ -22,6 +29,7 @@ record Footprint(
                 ManagementFactory.getClassLoadingMXBean().getLoadedClassCount(),
                 instances(histogram, "io.clusterjar.agent.internal.process.SimProcess"),
                 instances(histogram, "org.springframework.context.annotation.AnnotationConfigApplicationContext"),
+                instances(histogram, "io.netty.channel.nio.NioIoHandler"),
                 ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20,
                 ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
                         .mapToLong(BufferPoolMXBean::getMemoryUsed)

@@ -42,6 +42,7 @@ class LeakTest {
             Footprint after = Footprint.measure();
             assertThat(after.processes()).as("processes").isLessThanOrEqualTo(before.processes());
             assertThat(after.springContexts()).as("contexts").isLessThanOrEqualTo(before.springContexts());
+            assertThat(after.eventLoops()).as("event loops").isLessThanOrEqualTo(warm.eventLoops());
             assertThat(after.loaders()).as("class loaders").isBetween(1L, before.loaders() + 1);
             assertThat(after.threads()).as("threads").isLessThanOrEqualTo(warm.threads());
             assertThat(after.heapMb()).as("heap").isLessThanOrEqualTo(warm.heapMb() + HEAP_TOLERANCE_MB);

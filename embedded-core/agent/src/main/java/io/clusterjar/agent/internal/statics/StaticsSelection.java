@@ -51,6 +51,9 @@ final class StaticsSelection {
             "org/redisson/connection/ServiceManager",
             "org/redisson/command/CommandAsyncService",
             // Hooks and registries that refer to the objects of one application.
+            "io/netty/resolver/DefaultAddressResolverGroup",
+            "io/lettuce/core/resource/AddressResolverGroupProvider",
+            "io/lettuce/core/resource/DefaultClientResources",
             "reactor/core/publisher/Hooks",
             "io/micrometer/core/instrument/Metrics",
             "org/springframework/boot/SpringApplication");
