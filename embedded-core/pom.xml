@@ -22,6 +22,8 @@
     <module>api</module>
     <module>server</module>
     <module>chronicle</module>
+    <module>json</module>
+    <module>search</module>
     <module>edge</module>
     <module>control</module>
     <module>cli</module>

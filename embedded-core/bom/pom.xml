@@ -82,6 +82,16 @@
       </dependency>
       <dependency>
         <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-junit4</artifactId>
         <version>${project.version}</version>
       </dependency>

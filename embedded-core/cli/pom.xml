@@ -27,6 +27,16 @@
     </dependency>
     <dependency>
       <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-json</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-search</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-control</artifactId>
     </dependency>
     <dependency>
