@@ -28,11 +28,17 @@ module io.clusterjar.engine {
             io.clusterjar.core;
     exports io.clusterjar.engine.command to
             io.clusterjar.core,
-            io.clusterjar.edge;
+            io.clusterjar.edge,
+            io.clusterjar.json,
+            io.clusterjar.search;
+    exports io.clusterjar.engine.command.geo to
+            io.clusterjar.search;
     exports io.clusterjar.engine.config to
             io.clusterjar.core,
             io.clusterjar.edge,
+            io.clusterjar.json,
             io.clusterjar.runtime,
+            io.clusterjar.search,
             io.clusterjar.server;
     exports io.clusterjar.engine.core to
             io.clusterjar.core,
@@ -41,6 +47,12 @@ module io.clusterjar.engine {
             io.clusterjar.core;
     exports io.clusterjar.engine.intercept to
             io.clusterjar.core;
+    exports io.clusterjar.engine.module to
+            io.clusterjar.core,
+            io.clusterjar.edge,
+            io.clusterjar.json,
+            io.clusterjar.search,
+            io.clusterjar.server;
     exports io.clusterjar.engine.node to
             io.clusterjar.core,
             io.clusterjar.edge,
@@ -56,7 +68,9 @@ module io.clusterjar.engine {
             io.clusterjar.server;
     exports io.clusterjar.engine.port.memory to
             io.clusterjar.core,
-            io.clusterjar.runtime;
+            io.clusterjar.json,
+            io.clusterjar.runtime,
+            io.clusterjar.search;
     exports io.clusterjar.engine.port.net to
             io.clusterjar.core,
             io.clusterjar.edge,
@@ -66,14 +80,20 @@ module io.clusterjar.engine {
             io.clusterjar.control,
             io.clusterjar.core,
             io.clusterjar.edge,
+            io.clusterjar.json,
             io.clusterjar.junit5,
-            io.clusterjar.runtime;
+            io.clusterjar.runtime,
+            io.clusterjar.search;
     exports io.clusterjar.engine.profile to
             io.clusterjar.core,
+            io.clusterjar.json,
+            io.clusterjar.search,
             io.clusterjar.server;
     exports io.clusterjar.engine.protocol to
             io.clusterjar.core,
-            io.clusterjar.edge;
+            io.clusterjar.edge,
+            io.clusterjar.json,
+            io.clusterjar.search;
     exports io.clusterjar.engine.proxy.predixy to
             io.clusterjar.core;
     exports io.clusterjar.engine.proxy.twemproxy to
@@ -90,13 +110,20 @@ module io.clusterjar.engine {
             io.clusterjar.server;
     exports io.clusterjar.engine.slot to
             io.clusterjar.core,
-            io.clusterjar.edge;
+            io.clusterjar.edge,
+            io.clusterjar.search;
     exports io.clusterjar.engine.store to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.json,
+            io.clusterjar.search;
     exports io.clusterjar.engine.util to
             io.clusterjar.chronicle,
             io.clusterjar.core,
             io.clusterjar.edge,
+            io.clusterjar.json,
             io.clusterjar.runtime,
+            io.clusterjar.search,
             io.clusterjar.server;
+
+    uses io.clusterjar.engine.module.ServerModule;
 }

@@ -6,7 +6,6 @@ import io.clusterjar.engine.acl.AclSyntax;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.acl.Users;
-import io.clusterjar.engine.command.AclCategory;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
@@ -187,10 +186,10 @@ final class AclCommands implements CommandGroup {
 
     private CallOutcome categories(EngineCall call) {
         if (call.args().count() == 2) {
-            return call.reply().texts(AclCategory.names(-1, call.profile()));
+            return call.reply().texts(commands.categoryNames(-1));
         }
         String requested = call.args().text(2);
-        int category = AclCategory.byName(requested, call.profile());
+        int category = commands.category(requested);
         if (category == 0) {
             throw new CommandError("ERR Unknown category '"
                     + requested.substring(0, Math.min(SHOWN_NAME_LIMIT, requested.length())) + "'");

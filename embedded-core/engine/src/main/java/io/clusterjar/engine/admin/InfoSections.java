@@ -4,10 +4,12 @@ import io.clusterjar.engine.core.Connection;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The {@code INFO} sections of one node. Other packages replace ({@link #set}) or extend ({@link #add}) them. */
 public final class InfoSections {
@@ -47,6 +49,7 @@ public final class InfoSections {
     private final EngineInfo standard;
     private final Map<Name, InfoSection> replacements = new HashMap<>();
     private final Map<Name, List<InfoSection>> additions = new HashMap<>();
+    private final Map<String, Supplier<Map<String, Map<String, String>>>> modules = new LinkedHashMap<>(0);
 
     InfoSections(EngineInfo standard) {
         this.standard = standard;
@@ -100,7 +103,29 @@ public final class InfoSections {
                 part.write(text);
             }
         }
+        if (!modules.isEmpty()) {
+            writeModules(
+                    requested.stream().map(arg -> arg.toLowerCase(Locale.ROOT)).toList(), text);
+        }
         return text.toString();
+    }
+
+    /** Adds a module's sections, as fields by title. They appear only on request, as in Redis. */
+    public void addModule(String name, Supplier<Map<String, Map<String, String>>> sections) {
+        modules.put(name.toLowerCase(Locale.ROOT), sections);
+    }
+
+    private void writeModules(List<String> requested, InfoText text) {
+        if (requested.isEmpty()) {
+            return;
+        }
+        boolean all = requested.contains("everything") || requested.contains("modules");
+        modules.forEach((name, sections) -> sections.get().forEach((title, fields) -> {
+            if (all || requested.contains(name) || requested.contains(title.toLowerCase(Locale.ROOT))) {
+                text.title(title);
+                fields.forEach(text::add);
+            }
+        }));
     }
 
     private static void choose(Set<Name> chosen, boolean all) {

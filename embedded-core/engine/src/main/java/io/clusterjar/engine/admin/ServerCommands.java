@@ -80,7 +80,7 @@ final class ServerCommands implements CommandGroup {
             case MEMORY_STATS -> MemoryCommands.stats(env, dataset, usedMemory, engineCall, server.memory());
             case LOLWUT -> lolwut(call);
             case MODULE, MODULE_HELP -> Help.reply(call, "MODULE");
-            case MODULE_LIST -> ServerIdentity.writeModules(call.reply(), call.profile());
+            case MODULE_LIST -> ServerIdentity.writeModules(call.reply(), call.config());
             case MODULE_LOAD, MODULE_LOADEX ->
                 throw new CommandError("ERR Error loading the extension. Please check the server logs.");
             case MODULE_UNLOAD -> throw new CommandError("ERR Error unloading module: no such module with that name");

@@ -56,7 +56,19 @@ public final class AclCategory {
             "scripting",
             "array");
 
+    /** The number of bits that remain for the categories of modules. */
+    public static final int MODULE_LIMIT = Integer.SIZE - NAMES.size();
+
     private AclCategory() {}
+
+    /** Returns the bit of one of a node's {@code moduleCategories}, or 0 for another name. */
+    public static int ofModule(String name, List<String> moduleCategories) {
+        int index = moduleCategories.indexOf(name.toLowerCase(Locale.ROOT));
+        if (index >= MODULE_LIMIT) {
+            throw new IllegalStateException("category=" + name + " does not fit: limit=" + MODULE_LIMIT);
+        }
+        return index < 0 ? 0 : 1 << (NAMES.size() + index);
+    }
 
     /** Returns the bit of a category name (case-insensitive, without {@code @}), or 0 if it is unknown. */
     public static int byName(String name) {

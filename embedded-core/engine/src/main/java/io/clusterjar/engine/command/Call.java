@@ -170,6 +170,9 @@ public interface Call {
     /** Same as {@link #changed(int, int, String)}, but without a notification or a {@code dirty} increment. */
     void signalModified(Database db, byte[] key);
 
+    /** Signals a renamed key to modules. Call it before signalling the changes of both names. */
+    default void signalRenamed(Database db, byte[] from, byte[] to) {}
+
     /** Returns true if {@link #notifyFields} publishes anything. */
     default boolean notifiesFields() {
         return false;

@@ -24,6 +24,14 @@ final class CatalogueParser {
     private int lineStart;
     private int at;
 
+    /** Parses the file of a module, whose commands can be in {@code moduleCategories} too. */
+    CatalogueParser(byte[] file, List<String> moduleCategories) {
+        this(file);
+        for (String name : moduleCategories) {
+            categories.put(name, AclCategory.ofModule(name, moduleCategories));
+        }
+    }
+
     CatalogueParser(byte[] file) {
         this.file = file;
         text = new String(file, StandardCharsets.ISO_8859_1);
@@ -39,7 +47,7 @@ final class CatalogueParser {
 
     /** Advances to the next line that starts with a command name. Returns false at the end of the file. */
     boolean nextEntry() {
-        while (at < file.length && file[at] < 'a') {
+        while (at < file.length && file[at] <= '#') {
             at = lineEnd() + 1;
         }
         lineStart = at;
@@ -51,7 +59,7 @@ final class CatalogueParser {
         byte[] id = new byte[wordEnd(lineStart) - lineStart];
         for (int i = 0; i < id.length; i++) {
             byte b = file[lineStart + i];
-            id[i] = (byte) (b == '|' || b == '-' ? '_' : b >= 'a' ? b - ('a' - 'A') : b);
+            id[i] = (byte) (b == '|' || b == '-' || b == '.' ? '_' : b >= 'a' ? b - ('a' - 'A') : b);
         }
         return new String(id, StandardCharsets.ISO_8859_1);
     }
@@ -64,7 +72,7 @@ final class CatalogueParser {
         String attributes = text.substring(at, end);
         CommandSpec same = byAttributes.get(attributes);
         if (same != null) {
-            return new CommandSpec(name, arity, same.flags(), same.categories(), same.keys(), text, end);
+            return new CommandSpec(name, arity, same.flags(), same.declaredCategories(), same.keys(), text, end);
         }
         int flags = 0;
         int categoryBits = 0;

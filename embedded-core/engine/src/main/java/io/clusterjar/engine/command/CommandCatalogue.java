@@ -18,7 +18,24 @@ public final class CommandCatalogue {
     private final Map<String, CommandSpec> byHandlerId = new LinkedHashMap<>(1024);
 
     CommandCatalogue(byte[] file) {
-        CatalogueParser parser = new CatalogueParser(file);
+        add(new CatalogueParser(file));
+    }
+
+    private CommandCatalogue() {}
+
+    /**
+     * Parses the command files of a module.
+     *
+     * @param moduleCategories the ACL categories of all modules of the node
+     */
+    public static CommandCatalogue ofModule(String moduleName, List<byte[]> files, List<String> moduleCategories) {
+        CommandCatalogue catalogue = new CommandCatalogue();
+        files.forEach(file -> catalogue.add(new CatalogueParser(file, moduleCategories)));
+        catalogue.byHandlerId.replaceAll((id, spec) -> spec.inModule(moduleName));
+        return catalogue;
+    }
+
+    private void add(CatalogueParser parser) {
         while (parser.nextEntry()) {
             String id = parser.handlerId();
             if (byHandlerId.put(id, parser.spec()) != null) {

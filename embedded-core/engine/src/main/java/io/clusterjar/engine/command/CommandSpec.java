@@ -2,6 +2,7 @@ package io.clusterjar.engine.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The metadata of one command: an entry of the {@link CommandCatalogue}. Immutable. */
 public final class CommandSpec {
@@ -9,6 +10,8 @@ public final class CommandSpec {
     private final int arity;
     private final int flags;
     private final int categories;
+    private final int declaredCategories;
+    private final @Nullable String module;
     private final List<KeySpec> keys;
     private final int singleKeyIndex;
 
@@ -25,10 +28,24 @@ public final class CommandSpec {
             List<KeySpec> keys,
             String file,
             int documentationOffset) {
+        this(name, arity, flags, categories, keys, file, documentationOffset, null);
+    }
+
+    private CommandSpec(
+            String name,
+            int arity,
+            int flags,
+            int categories,
+            List<KeySpec> keys,
+            String file,
+            int documentationOffset,
+            @Nullable String module) {
+        this.module = module;
+        declaredCategories = categories;
         this.name = name;
         this.arity = arity;
         this.flags = flags;
-        this.categories = AclCategory.withImplicit(flags, categories);
+        this.categories = module == null ? AclCategory.withImplicit(flags, categories) : categories;
         this.keys = keys;
         this.file = file;
         this.documentationOffset = documentationOffset;
@@ -52,6 +69,20 @@ public final class CommandSpec {
             }
         }
         return new CommandSpec(name, arity, flags, categories, keys, merged.toString(), 0);
+    }
+
+    /** Returns this command as a module's. As in Redis, its flags then imply no categories. */
+    CommandSpec inModule(String moduleName) {
+        return new CommandSpec(name, arity, flags, declaredCategories, keys, file, documentationOffset, moduleName);
+    }
+
+    int declaredCategories() {
+        return declaredCategories;
+    }
+
+    /** Returns the name of the module that has the command, or null for a command of the server. */
+    public @Nullable String module() {
+        return module;
     }
 
     private static int findSingleKeyIndex(List<KeySpec> keys) {

@@ -55,9 +55,16 @@ public final class ConfigNames {
     /** Returns the reason why a {@code redis.conf} directive other than a parameter is unsupported, or null. */
     private static @Nullable String unsupportedReason(String name) {
         return switch (name) {
-            case "loadmodule" -> "modules cannot be loaded";
             case "include" -> "use configFile(..), or set the parameters of the included file directly";
-            default -> Modules.hasParameter(name) ? "it is a module's parameter, and modules cannot be loaded" : null;
+            default -> Modules.hasParameter(name) ? moduleReason(KnownModule.ofParameter(name)) : null;
         };
+    }
+
+    private static String moduleReason(@Nullable KnownModule module) {
+        if (module == null) {
+            return "it is a module's parameter, and native modules cannot be loaded";
+        }
+        return "it is a parameter of the " + module.title() + " module, which is not "
+                + (module.artifact() == null ? "implemented" : "loaded");
     }
 }

@@ -33,7 +33,8 @@ public final class ConfigRewriter {
         for (String line : ConfigSource.lines(text)) {
             String trimmed = line.strip();
             signed |= trimmed.equals(SIGNATURE);
-            if (nameOf(trimmed).equalsIgnoreCase(ServerConfig.USER)) {
+            if (nameOf(trimmed).equalsIgnoreCase(ServerConfig.USER)
+                    || (config.hasModules() && config.modules().find(nameOf(trimmed)) != null)) {
                 continue;
             }
             ConfigKey key = trimmed.isEmpty() || trimmed.startsWith("#") ? null : parameters.find(nameOf(trimmed));
@@ -55,14 +56,29 @@ public final class ConfigRewriter {
                 append(rewritten, config, key);
             }
         }
-        for (String user : users) {
+        List<String> appended = moduleLines(config, all);
+        appended.addAll(users);
+        for (String line : appended) {
             if (!signed) {
                 rewritten.append(SIGNATURE).append('\n');
                 signed = true;
             }
-            rewritten.append(user).append('\n');
+            rewritten.append(line).append('\n');
         }
         return rewritten.toString();
+    }
+
+    private static List<String> moduleLines(ServerConfig config, boolean all) {
+        List<String> lines = new ArrayList<>();
+        if (config.hasModules()) {
+            for (ModuleParameter parameter : config.modules().parameters()) {
+                String value = config.modules().text(parameter);
+                if (all || !value.equals(parameter.defaultValue())) {
+                    lines.add(parameter.name() + " " + quote(value));
+                }
+            }
+        }
+        return lines;
     }
 
     private static String nameOf(String line) {

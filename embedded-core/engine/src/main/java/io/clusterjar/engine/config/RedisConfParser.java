@@ -177,7 +177,31 @@ public final class RedisConfParser {
                 case "rename-command" -> rename(line, values);
                 case "user" ->
                     set(name, values.stream().map(QuotedText::ifNeeded).collect(Collectors.joining(" ")));
-                default -> set(name, String.join(" ", values));
+                case ServerConfig.LOAD_MODULE -> loadModule(values);
+                default -> {
+                    requestOwner(name);
+                    set(name, String.join(" ", values));
+                }
+            }
+        }
+    }
+
+    private void loadModule(List<String> values) {
+        config.modules().load(readable(values.get(0)), values.subList(1, values.size()));
+    }
+
+    /** Lets a module's parameter precede the {@code loadmodule} line. */
+    private void requestOwner(String parameter) {
+        KnownModule owner = KnownModule.ofParameter(parameter);
+        if (owner == null || owner.artifact() == null) {
+            return;
+        }
+        for (Line line : knownLines) {
+            String[] words = line.text().replace("\"", "").replace("'", "").split("\\s+", 2);
+            if (words.length == 2
+                    && words[0].equalsIgnoreCase(ServerConfig.LOAD_MODULE)
+                    && KnownModule.ofFile(words[1]) == owner) {
+                config.modules().request(owner.id());
             }
         }
     }

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerConfig {
     static final String USER = "user";
     static final String RENAME = "rename-command";
+    static final String LOAD_MODULE = "loadmodule";
 
     /**
      * Parameters that are compared with client input or sent to peers byte for byte. They are stored as byte strings,
@@ -58,6 +59,9 @@ public final class ServerConfig {
     private ImportedFiles imported = ImportedFiles.NONE;
     private @Nullable InjectedBug injectedBug;
     /** If true, unsupported parameters are accepted. */
+    /** Null unless {@link #modules()} was called. */
+    private @Nullable ModuleSettings modules;
+
     private boolean lenient;
 
     private boolean verifiesMasterId;
@@ -90,6 +94,7 @@ public final class ServerConfig {
         verifiesMasterId = other.verifiesMasterId;
         changedProfile = other.changedProfile;
         imported = other.imported;
+        modules = other.modules == null ? null : new ModuleSettings(other.modules);
     }
 
     private ServerConfig(ParameterSet parameters) {
@@ -105,6 +110,18 @@ public final class ServerConfig {
 
     public ServerProfile profile() {
         return parameters.profile();
+    }
+
+    public boolean hasModules() {
+        return modules != null && !modules.ids().isEmpty();
+    }
+
+    /** Returns the requested modules and their parameters. Where no module is needed, ask {@link #hasModules} first. */
+    public ModuleSettings modules() {
+        if (modules == null) {
+            modules = new ModuleSettings();
+        }
+        return modules;
     }
 
     ParameterSet parameters() {
@@ -146,6 +163,7 @@ public final class ServerConfig {
             converted.set(key, BINARY_VALUES.contains(key) ? text(key) : decodedText(key));
         }
         converted.users = users;
+        converted.modules = modules == null ? null : new ModuleSettings(modules);
         converted.imported = imported;
         converted.commandRenames = commandRenames;
         converted.filePath = filePath;
@@ -167,6 +185,7 @@ public final class ServerConfig {
                 && Arrays.equals(numbers, other.numbers)
                 && Arrays.equals(texts, other.texts)
                 && users.equals(other.users)
+                && (hasModules() ? other.hasModules() && modules().hasSameValues(other.modules()) : !other.hasModules())
                 && imported.hasSameEffect(other.imported)
                 && commandRenames.equals(other.commandRenames)
                 && Objects.equals(filePath, other.filePath)
@@ -186,6 +205,9 @@ public final class ServerConfig {
         System.arraycopy(other.numbers, 0, numbers, 0, numbers.length);
         System.arraycopy(other.texts, 0, texts, 0, texts.length);
         users = other.users;
+        if (modules != null) {
+            modules.restore(other.modules);
+        }
         affected.forEach(Listener::run);
     }
 
@@ -324,6 +346,9 @@ public final class ServerConfig {
      * Implements {@code CONFIG GET}. Passes each matching name once to the consumer, with its value as a byte string.
      */
     public void get(List<String> patterns, BiConsumer<String, String> consumer) {
+        if (modules != null) {
+            modules.get(patterns, consumer);
+        }
         List<String> emitted = new ArrayList<>();
         for (String pattern : patterns) {
             byte[] glob = isGlob(pattern) ? pattern.getBytes(StandardCharsets.ISO_8859_1) : NO_GLOB;
@@ -403,6 +428,15 @@ public final class ServerConfig {
         ConfigKey key = find(name);
         if (key != null) {
             set(key, fromBytes(key, value));
+        } else if (name.equalsIgnoreCase(LOAD_MODULE)) {
+            for (String line : ConfigSource.readable(value).strip().lines().toList()) {
+                List<String> args = ConfigValueCodec.splitArgs(line);
+                if (!args.isEmpty()) {
+                    modules().load(args.get(0), args.subList(1, args.size()));
+                }
+            }
+        } else if (modules != null && modules.accepts(name)) {
+            modules.set(name, value);
         } else if (!isRetired(name)) {
             throw new IllegalArgumentException(ConfigNames.unknownMessage(name, parameters.keys()));
         }
@@ -467,6 +501,35 @@ public final class ServerConfig {
      * @return null on success, otherwise the error reply without the leading {@code -}
      */
     public @Nullable String setAll(List<String> namesAndValues, boolean allowProtected) {
+        if (modules == null) {
+            return setOwn(namesAndValues, allowProtected);
+        }
+        List<String> own = new ArrayList<>();
+        Map<ModuleParameter, String> changes = new LinkedHashMap<>();
+        for (int i = 0; i + 1 < namesAndValues.size(); i += 2) {
+            ModuleParameter parameter = modules.find(namesAndValues.get(i));
+            if (parameter == null) {
+                own.addAll(namesAndValues.subList(i, i + 2));
+                continue;
+            }
+            try {
+                if (parameter.isImmutable()) {
+                    return setError(namesAndValues.get(i), "can't set immutable config");
+                } else if (changes.put(parameter, parameter.normalize(namesAndValues.get(i + 1))) != null) {
+                    return setError(namesAndValues.get(i), "duplicate parameter");
+                }
+            } catch (InvalidConfigException e) {
+                return setError(parameter.name(), e.reason());
+            }
+        }
+        String error = setOwn(own, allowProtected);
+        if (error == null) {
+            changes.forEach(modules::store);
+        }
+        return error;
+    }
+
+    private @Nullable String setOwn(List<String> namesAndValues, boolean allowProtected) {
         int count = namesAndValues.size() / 2;
         ConfigKey[] keys = new ConfigKey[count];
         String[] names = new String[count];

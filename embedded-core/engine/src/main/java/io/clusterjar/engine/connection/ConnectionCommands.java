@@ -181,7 +181,7 @@ public final class ConnectionCommands implements CommandGroup {
             reply.field("role", role.isReplica() ? "replica" : "master");
         }
         reply.bulk("modules");
-        ServerIdentity.writeModules(reply, call.profile());
+        ServerIdentity.writeModules(reply, call.config());
         if (!zone.isEmpty()) {
             reply.field("availability_zone", Bytes.utf8(zone));
         }

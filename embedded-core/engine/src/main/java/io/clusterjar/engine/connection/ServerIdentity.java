@@ -3,9 +3,11 @@ package io.clusterjar.engine.connection;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ModuleDescriptor;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.AdminFeature;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.util.Bytes;
 
 /** The name, version and modules that a node reports. Valkey reports Redis under {@code extended-redis-compatibility}. */
 public final class ServerIdentity {
@@ -37,16 +39,26 @@ public final class ServerIdentity {
     }
 
     /** Writes the list of modules. Only those whose function a node provides are listed. */
-    public static CallOutcome writeModules(Reply reply, ServerProfile profile) {
-        if (!profile.has(AdminFeature.LUA_MODULE)) {
-            return reply.array(0);
+    public static CallOutcome writeModules(Reply reply, ServerConfig config) {
+        boolean lua = config.profile().has(AdminFeature.LUA_MODULE);
+        int loaded = config.hasModules() ? config.modules().resolved().size() : 0;
+        reply.array(loaded + (lua ? 1 : 0));
+        if (lua) {
+            writeModule(reply, "lua", 1, "lua");
         }
-        reply.array(1);
+        for (int i = 0; i < loaded; i++) {
+            ModuleDescriptor module = config.modules().resolved().get(i);
+            writeModule(reply, module.name(), module.version(), config.modules().path(module));
+        }
+        return reply.done();
+    }
+
+    private static void writeModule(Reply reply, String name, int version, String path) {
         reply.map(4);
-        reply.field("name", "lua");
-        reply.field("ver", 1);
-        reply.field("path", "lua");
+        reply.field("name", name);
+        reply.field("ver", version);
+        reply.field("path", Bytes.toByteString(path));
         reply.bulk("args");
-        return reply.array(0);
+        reply.array(0);
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,7 +174,7 @@ public final class Command implements AclTarget {
         if (childTable == null) {
             childTable = new NameTable<>();
         }
-        childTable.put(child.name().substring(child.name().indexOf('|') + 1), child);
+        childTable.put(child.name().substring(child.name().indexOf('|') + 1).toLowerCase(Locale.ROOT), child);
     }
 
     boolean isContainer() {

@@ -35,6 +35,8 @@ public final class CommandTable {
     /** Number of registered commands and subcommands. */
     private int count;
 
+    private List<String> moduleCategories = List.of();
+
     private final ServerProfile profile;
     private final CommandCatalogue catalogue;
     /** Commands without these flags are not registered. */
@@ -56,12 +58,38 @@ public final class CommandTable {
 
     /** Registers the commands of a group that the catalogue has. Each subcommand must follow its container. */
     public void add(CommandGroup group) {
+        add(group, catalogue);
+    }
+
+    /** Adds the commands of a group that a module's catalogue describes. */
+    public void add(CommandGroup group, CommandCatalogue source) {
         for (CommandDefinition definition : group.definitions()) {
-            CommandSpec spec = definition.spec(catalogue);
+            CommandSpec spec = definition.spec(source);
             if (spec != null) {
                 add(group, definition, spec);
             }
         }
+    }
+
+    /** Sets the ACL categories that modules add, in the order of their bits. */
+    public void setModuleCategories(List<String> names) {
+        moduleCategories = names;
+    }
+
+    /** Returns the bit of an ACL category of this node, or 0 if there is none. */
+    public int category(String name) {
+        return AclCategory.byName(name, profile) | AclCategory.ofModule(name, moduleCategories);
+    }
+
+    /** Returns the names of the ACL categories whose bits are set. */
+    public List<String> categoryNames(int categories) {
+        List<String> names = AclCategory.names(categories, profile);
+        for (String name : moduleCategories) {
+            if ((categories & category(name)) != 0) {
+                names.add(name);
+            }
+        }
+        return names;
     }
 
     private void add(CommandGroup group, CommandDefinition definition, CommandSpec spec) {
@@ -71,7 +99,7 @@ public final class CommandTable {
         if (count == AclTarget.LIMIT) {
             throw new IllegalStateException(spec.name() + " does not fit in the command table: limit=" + count);
         }
-        String name = spec.name();
+        String name = spec.name().toLowerCase(Locale.ROOT); // modules have upper-case names too
         int bar = name.indexOf('|');
         if (bar < 0) {
             Command command = new Command(group, definition, spec, null, count++);
@@ -138,7 +166,7 @@ public final class CommandTable {
             return;
         }
         Map<String, Command> names = new LinkedHashMap<>();
-        commands.forEach(command -> names.put(command.name(), command));
+        commands.forEach(command -> names.put(command.name().toLowerCase(Locale.ROOT), command));
         for (int i = 0; i < renamings.size(); i++) {
             CommandRename renaming = renamings.get(i);
             String location = i < locations.size() ? locations.get(i) : "";
@@ -177,7 +205,7 @@ public final class CommandTable {
 
             @Override
             public int category(String name) {
-                return AclCategory.byName(name, profile);
+                return CommandTable.this.category(name);
             }
         };
     }

@@ -135,6 +135,7 @@ public final class Dataset {
     public void clear() {
         propagation.discardSuspended();
         keyEvents.notifyFlush(databases.all());
+        keyEvents.notifyLoad();
         databases.clear();
         libraries.clear();
     }
@@ -145,6 +146,7 @@ public final class Dataset {
      */
     public void replace(Keyspace keys, FunctionLibraries functions, BlockedClients waiting) {
         keyEvents.notifyFlush(databases.all());
+        keyEvents.notifyLoad();
         databases.replaceWith(keys);
         libraries.replaceWith(functions);
         databases.all().forEach(waiting::signalAll);

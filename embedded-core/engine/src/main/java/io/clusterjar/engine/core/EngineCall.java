@@ -330,6 +330,11 @@ public final class EngineCall implements Call {
     }
 
     @Override
+    public void signalRenamed(Database database, byte[] from, byte[] to) {
+        dataset.keyEvents().notifyRenamed(database, from, to);
+    }
+
+    @Override
     public boolean notifiesFields() {
         return dataset.notifications().publishesFields();
     }

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.introspection;
 
-import io.clusterjar.engine.command.AclCategory;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
@@ -52,7 +51,7 @@ public final class CommandCommands implements CommandGroup {
 
     private CallOutcome infoOfAll(EngineCall call) {
         List<Command> commands = commandTable.commands();
-        CommandDescription description = new CommandDescription(docs, call.reply(), call.profile());
+        CommandDescription description = new CommandDescription(commandTable, docs, call.reply(), call.profile());
         call.reply().array(commands.size());
         commands.forEach(description::info);
         return call.reply().done();
@@ -62,7 +61,7 @@ public final class CommandCommands implements CommandGroup {
         if (call.args().count() == 2) {
             return infoOfAll(call);
         }
-        CommandDescription description = new CommandDescription(docs, call.reply(), call.profile());
+        CommandDescription description = new CommandDescription(commandTable, docs, call.reply(), call.profile());
         call.reply().array(call.args().count() - 2);
         for (int i = 2; i < call.args().count(); i++) {
             Command command = commandTable.find(call.args().text(i));
@@ -86,7 +85,7 @@ public final class CommandCommands implements CommandGroup {
                 commands.add(command);
             }
         }
-        CommandDescription description = new CommandDescription(docs, call.reply(), call.profile());
+        CommandDescription description = new CommandDescription(commandTable, docs, call.reply(), call.profile());
         call.reply().map(commands.size());
         commands.forEach(description::docs);
         return call.reply().done();
@@ -108,7 +107,7 @@ public final class CommandCommands implements CommandGroup {
         command.children().forEach(child -> collect(names, child, filter));
     }
 
-    private static Predicate<Command> filter(Args args) {
+    private Predicate<Command> filter(Args args) {
         if (args.count() == 2) {
             return command -> true;
         }
@@ -116,10 +115,11 @@ public final class CommandCommands implements CommandGroup {
             throw CommandError.syntax();
         }
         if (args.is(3, "module")) {
-            return command -> false;
+            String module = args.text(4);
+            return command -> module.equals(command.spec().module());
         }
         if (args.is(3, "aclcat")) {
-            int category = AclCategory.byName(args.text(4));
+            int category = commandTable.category(args.text(4));
             return command -> (command.spec().categories() & category) != 0;
         }
         if (args.is(3, "pattern")) {
@@ -152,7 +152,7 @@ public final class CommandCommands implements CommandGroup {
             throw new CommandError("ERR Invalid arguments specified for command");
         }
         Reply reply = call.reply();
-        CommandDescription description = new CommandDescription(docs, reply, call.profile());
+        CommandDescription description = new CommandDescription(commandTable, docs, reply, call.profile());
         reply.array(count);
         for (int i = 0; i < count; i++) {
             int argIndex = finder.argIndex(i);

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.introspection;
 
-import io.clusterjar.engine.command.AclCategory;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandSpec;
@@ -8,6 +7,7 @@ import io.clusterjar.engine.command.KeyFlag;
 import io.clusterjar.engine.command.KeySpec;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.core.Command;
+import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.profile.AdminFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.util.ArrayList;
@@ -40,11 +40,13 @@ public final class CommandDescription {
         CommandFlag.MOVABLEKEYS
     };
 
+    private final CommandTable table;
     private final CommandDocs commandDocs;
     private final Reply reply;
     private final ServerProfile profile;
 
-    CommandDescription(CommandDocs commandDocs, Reply reply, ServerProfile profile) {
+    CommandDescription(CommandTable table, CommandDocs commandDocs, Reply reply, ServerProfile profile) {
+        this.table = table;
         this.profile = profile;
         this.commandDocs = commandDocs;
         this.reply = reply;
@@ -56,11 +58,11 @@ public final class CommandDescription {
         reply.array(10);
         reply.bulk(spec.name());
         reply.integer(spec.arity());
-        flags(spec.flags() | (legacy.movable() ? CommandFlag.MOVABLEKEYS : 0));
+        flags(spec.flags() | (legacy.movable() ? CommandFlag.MOVABLEKEYS : 0), spec.module() != null);
         reply.integer(legacy.first());
         reply.integer(legacy.last());
         reply.integer(legacy.step());
-        List<String> categories = AclCategory.names(spec.categories(), profile);
+        List<String> categories = table.categoryNames(spec.categories());
         reply.set(categories.size());
         categories.forEach(category -> reply.status("@" + category));
         CommandDocs.Doc doc = commandDocs.of(spec);
@@ -80,12 +82,15 @@ public final class CommandDescription {
         return reply.done();
     }
 
-    private void flags(int flags) {
+    private void flags(int flags, boolean ofModule) {
         List<String> names = new ArrayList<>();
         for (int flag : FLAGS) {
             if ((flags & flag) != 0) {
                 boolean renamed = flag == CommandFlag.SKIP_SLOWLOG && profile.has(AdminFeature.COMMAND_LOG);
                 names.add(renamed ? "skip_commandlog" : CommandFlag.NAMES.get(Integer.numberOfTrailingZeros(flag)));
+            }
+            if (flag == CommandFlag.DENYOOM && ofModule) {
+                names.add("module");
             }
         }
         reply.set(names.size());
@@ -168,8 +173,18 @@ public final class CommandDescription {
     CallOutcome docs(Command command) {
         CommandDocs.Doc doc = commandDocs.of(command.spec());
         List<CommandArgument> arguments = doc.arguments();
+        String module = command.spec().module();
         String[] texts = {
-            "summary", doc.summary(), "since", doc.since(), "group", doc.group(), "complexity", doc.complexity()
+            "summary",
+            doc.summary(),
+            "since",
+            doc.since(),
+            "group",
+            module == null ? doc.group() : "module",
+            "complexity",
+            doc.complexity(),
+            "module",
+            module == null ? "" : module
         };
         String[] deprecation = {"deprecated_since", doc.deprecatedSince(), "replaced_by", doc.replacedBy()};
         reply.bulk(command.name());

@@ -55,6 +55,9 @@ final class NodeParts {
     final Shutdown shutdown;
     final ScriptingService scripts;
     final @Nullable ClusterAgent cluster;
+    /** Null unless the node has modules. */
+    final @Nullable ModuleHost modules;
+
     final SnapshotLoader loading;
     final ClusterTrace trace;
     final Disk disk;
@@ -164,6 +167,7 @@ final class NodeParts {
         }
         installLaterClusterFeatures();
         ports.timers().allowSkipping(new NodeSkipping(saving, aof, checkpoints, commands.pubSub()));
+        modules = config.hasModules() ? new ModuleHost(engine, commands.info()) : null;
         table.rename(config);
         commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
         commands.users().load();
@@ -225,6 +229,9 @@ final class NodeParts {
         saving.removeFile(); // a file may have been saved under the restored name
         limitDatabasesInClusterMode();
         commands.reset();
+        if (modules != null) {
+            modules.reset();
+        }
     }
 
     void close() {
@@ -236,6 +243,9 @@ final class NodeParts {
             checkpoints.stop();
         }
         engine.close();
+        if (modules != null) {
+            modules.close();
+        }
         replication.close();
         if (cluster != null) {
             cluster.close();

@@ -104,4 +104,22 @@ public final class KeyEvents {
             }
         }
     }
+
+    public void notifyRenamed(Database db, byte[] from, byte[] to) {
+        for (int i = 0; !isIdle() && i < registrations.size(); i++) {
+            ListenerHandle registration = registrations.get(i);
+            if (registration.enabled) {
+                registration.listener.onRenamed(db, from, to);
+            }
+        }
+    }
+
+    /** Signals that keys may arrive without {@link #notifyChanged}. */
+    public void notifyLoad() {
+        for (ListenerHandle registration : registrations) {
+            if (registration.enabled) {
+                registration.listener.beforeLoad();
+            }
+        }
+    }
 }

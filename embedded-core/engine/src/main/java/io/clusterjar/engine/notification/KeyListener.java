@@ -16,6 +16,12 @@ public interface KeyListener {
         onChanged(db, key);
     }
 
+    /** Called when a key was renamed, before {@link #onChanged} for both names. */
+    default void onRenamed(Database db, byte[] from, byte[] to) {}
+
+    /** Called before keys may be loaded without {@link #onChanged}, and after any flush that precedes the load. */
+    default void beforeLoad() {}
+
     /** Called before a database is emptied or, if {@code replacement} is not null, replaced. */
     default void beforeReplace(Database db, @Nullable Database replacement) {}
 

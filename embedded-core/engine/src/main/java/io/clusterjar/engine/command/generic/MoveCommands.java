@@ -42,6 +42,7 @@ final class MoveCommands {
         long expireAtMs = entry.expireAtMs();
         call.remove(1);
         add(call, db, target, value, expireAtMs);
+        call.signalRenamed(db, entry.key(), target);
         call.signalModified(db, entry.key());
         call.notify(db, entry.key(), KeyEvent.GENERIC, "rename_from");
         call.changed(2, KeyEvent.GENERIC, "rename_to");

@@ -195,6 +195,7 @@ public final class RdbPersistence implements Persistence, ConfigListener, Snapsh
         if (flush) {
             dataset.clear();
         }
+        dataset.keyEvents().notifyLoad();
         RdbLoader loader = loader(merge, role.isReplica());
         try {
             if (load(loader)) {

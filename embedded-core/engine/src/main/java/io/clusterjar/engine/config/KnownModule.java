@@ -1,0 +1,160 @@
+package io.clusterjar.engine.config;
+
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The modules of Redis 8 and the names by which users' commands and files refer to them. Error messages use this table
+ * to name a module that is not loaded, or not even on the class path.
+ */
+public enum KnownModule {
+    JSON("json", "JSON", true, "rejson redisjson", "json.", "json-", "json", "ReJSON-RL"),
+    SEARCH(
+            "search",
+            "Search",
+            true,
+            "redisearch redisearch-oss",
+            "ft. _ft.",
+            "search-",
+            "search",
+            "trietype0 ft_index0 cj-search"),
+    BLOOM(
+            "bloom",
+            "Bloom",
+            false,
+            "redisbloom rebloom",
+            "bf. cf. cms. topk. tdigest.",
+            "bf- cf-",
+            "bloom cuckoo cms topk tdigest",
+            "MBbloom-- MBbloomCF CMSk-TYPE TopK-TYPE TDIS-TYPE"),
+    TIMESERIES("timeseries", "TimeSeries", false, "redistimeseries", "ts.", "ts-", "timeseries", "TSDB-TYPE"),
+    /** Built into Redis 8, so it has no file. */
+    VECTOR_SET(
+            "vectorset",
+            "vector set",
+            false,
+            "",
+            "vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim",
+            "",
+            "",
+            "vectorset");
+
+    private final String id;
+    private final String title;
+    private final boolean implemented;
+    private final String files;
+    private final String commands;
+    private final String parameters;
+    private final String aclCategories;
+    private final String rdbTypes;
+
+    /** Takes lists of words. A command that ends in a dot, and each parameter, is a prefix. */
+    KnownModule(
+            String id,
+            String title,
+            boolean implemented,
+            String files,
+            String commands,
+            String parameters,
+            String aclCategories,
+            String rdbTypes) {
+        this.id = id;
+        this.title = title;
+        this.implemented = implemented;
+        this.files = files;
+        this.commands = commands;
+        this.parameters = parameters;
+        this.aclCategories = aclCategories;
+        this.rdbTypes = rdbTypes;
+    }
+
+    /** Returns the name that selects the module, such as {@code json}. */
+    public String id() {
+        return id;
+    }
+
+    /** Returns the name in messages, such as {@code JSON}. */
+    public String title() {
+        return title;
+    }
+
+    /** Returns the Maven artifact that implements the module, or null if there is none. */
+    public @Nullable String artifact() {
+        return implemented ? "clusterjar-" + id : null;
+    }
+
+    public static @Nullable KnownModule ofId(String id) {
+        for (KnownModule module : values()) {
+            if (module.id.equalsIgnoreCase(id)) {
+                return module;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the module of a {@code loadmodule} path, such as {@code /usr/lib/redis/modules/rejson.so}. */
+    public static @Nullable KnownModule ofFile(String path) {
+        String name = lower(path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1));
+        int dot = name.indexOf('.');
+        String base = name.substring(name.startsWith("lib") ? "lib".length() : 0, dot < 0 ? name.length() : dot);
+        for (KnownModule module : values()) {
+            if (words(module.files).contains(base)) {
+                return module;
+            }
+        }
+        return null;
+    }
+
+    public static @Nullable KnownModule ofCommand(String command) {
+        String key = upTo('.', command);
+        for (KnownModule module : values()) {
+            if (words(module.commands).contains(key)) {
+                return module;
+            }
+        }
+        return null;
+    }
+
+    public static @Nullable KnownModule ofParameter(String name) {
+        String key = upTo('-', name);
+        for (KnownModule module : values()) {
+            if (words(module.parameters).contains(key)) {
+                return module;
+            }
+        }
+        return null;
+    }
+
+    public static @Nullable KnownModule ofAclCategory(String category) {
+        for (KnownModule module : values()) {
+            if (words(module.aclCategories).contains(lower(category))) {
+                return module;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the module of a nine-character type name in an RDB file. */
+    public static @Nullable KnownModule ofRdbType(String typeName) {
+        for (KnownModule module : values()) {
+            if (words(module.rdbTypes).contains(typeName)) {
+                return module;
+            }
+        }
+        return null;
+    }
+
+    private static String upTo(char separator, String name) {
+        int at = name.indexOf(separator);
+        return lower(at < 0 ? name : name.substring(0, at + 1));
+    }
+
+    private static List<String> words(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(" "));
+    }
+
+    private static String lower(String text) {
+        return text.toLowerCase(Locale.ROOT);
+    }
+}

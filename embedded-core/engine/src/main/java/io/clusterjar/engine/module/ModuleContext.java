@@ -1,0 +1,45 @@
+package io.clusterjar.engine.module;
+
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.Keyspace;
+import io.clusterjar.engine.util.NodeLog;
+
+/** What a node offers to one module outside commands. It is valid for the life of the node, on the node's thread. */
+public interface ModuleContext {
+    /** Returns the configuration. {@link ServerConfig#modules()} has the values of the module's parameters. */
+    ServerConfig config();
+
+    /** Returns the wall-clock time, which is constant during a command. */
+    long nowMs();
+
+    /** Returns the timers for periodic or delayed work. A clock advance stops at each of them, so keep them rare. */
+    Timers timers();
+
+    /** Returns the module's own random source. */
+    RandomSource random();
+
+    Memory memory();
+
+    NodeLog log();
+
+    Keyspace keyspace();
+
+    default Database database(int index) {
+        return keyspace().db(index);
+    }
+
+    /** Returns true if the node has the module with this ID. No module loads another implicitly. */
+    default boolean isLoaded(String id) {
+        return config().modules().isRequested(id);
+    }
+
+    boolean isMaster();
+
+    /** Runs a command as the server, without checks, and propagates it. Call it from a timer, not from a command. */
+    void execute(int database, Args command);
+}

@@ -1,0 +1,142 @@
+package io.clusterjar.engine.node;
+
+import io.clusterjar.engine.admin.InfoSections;
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandCatalogue;
+import io.clusterjar.engine.command.CommandDefinition;
+import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.module.KeyspaceListener;
+import io.clusterjar.engine.module.ModuleContext;
+import io.clusterjar.engine.module.ModuleInstance;
+import io.clusterjar.engine.module.ModuleSet;
+import io.clusterjar.engine.module.ServerModule;
+import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.Keyspace;
+import io.clusterjar.engine.util.NodeLog;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Starts the modules of one engine, and connects them to its commands, keys and {@code INFO}. */
+public final class ModuleHost {
+    private final Engine engine;
+    private final List<ModuleInstance> instances = new ArrayList<>();
+    private final List<KeyspaceListener> listeners = new ArrayList<>();
+    private final ModuleKeyEvents events;
+
+    /**
+     * Starts the modules of the engine's configuration. Call it before commands are renamed and users are loaded.
+     *
+     * @throws IllegalArgumentException if a module is missing or a parameter is invalid
+     */
+    public ModuleHost(Engine engine, InfoSections info) {
+        this.engine = engine;
+        events = new ModuleKeyEvents(listeners, engine.role(), engine.env().memory());
+        ModuleSet modules = ModuleSet.of(engine.env().config());
+        engine.commands().setModuleCategories(modules.aclCategories());
+        for (ServerModule module : modules.modules()) {
+            start(module, modules.catalogue(module), info);
+        }
+        if (!listeners.isEmpty()) {
+            engine.dataset().keyEvents().add(events).setEnabled(true);
+            engine.callListeners().add(events);
+        }
+    }
+
+    private void start(ServerModule module, CommandCatalogue catalogue, InfoSections info) {
+        ModuleInstance instance =
+                module.start(new Context(engine, engine.env().random().fork("module-" + module.id())));
+        instances.add(instance);
+        for (CommandGroup group : instance.commands()) {
+            for (CommandDefinition definition : group.definitions()) {
+                if (definition.spec(catalogue) == null) {
+                    throw new IllegalStateException(
+                            "handler=" + definition.name() + " has no entry in " + module.commandFiles());
+                }
+            }
+            engine.commands().add(new UpToDateGroup(group, events), catalogue);
+        }
+        KeyspaceListener listener = instance.listener();
+        if (listener != null) {
+            listeners.add(listener);
+        }
+        String line = "name=" + module.name() + ",ver=" + module.version()
+                + ",api=1,filters=0,usedby=[],using=[],options=[handle-io-errors]";
+        info.add(InfoSections.Name.MODULES, out -> out.add("module", line));
+        info.addModule(module.name(), instance::info);
+    }
+
+    void reset() {
+        instances.forEach(ModuleInstance::reset);
+    }
+
+    void close() {
+        instances.forEach(ModuleInstance::close);
+    }
+
+    /** Delivers the waiting key events before each command. */
+    private record UpToDateGroup(CommandGroup group, ModuleKeyEvents events) implements CommandGroup {
+        @Override
+        public CommandDefinition[] definitions() {
+            return group.definitions();
+        }
+
+        @Override
+        public int flags(CommandDefinition definition, Args args, int commandFlags) {
+            return group.flags(definition, args, commandFlags);
+        }
+
+        @Override
+        public CallOutcome run(CommandDefinition definition, Call call) {
+            events.deliver(call.mustObey());
+            return group.run(definition, call);
+        }
+    }
+
+    private record Context(Engine engine, RandomSource random) implements ModuleContext {
+        @Override
+        public ServerConfig config() {
+            return engine.env().config();
+        }
+
+        @Override
+        public long nowMs() {
+            return engine.env().nowMs();
+        }
+
+        @Override
+        public Timers timers() {
+            return engine.env().timers();
+        }
+
+        @Override
+        public Memory memory() {
+            return engine.env().memory();
+        }
+
+        @Override
+        public NodeLog log() {
+            return engine.env().log();
+        }
+
+        @Override
+        public Keyspace keyspace() {
+            return engine.dataset().databases();
+        }
+
+        @Override
+        public boolean isMaster() {
+            return !engine.role().isReplica();
+        }
+
+        @Override
+        public void execute(int database, Args command) {
+            engine.nestedCalls().runWhenIdle(() -> engine.inProcessCalls().executeInternal(database, command));
+        }
+    }
+}
