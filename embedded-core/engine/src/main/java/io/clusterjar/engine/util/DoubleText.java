@@ -7,7 +7,6 @@ import java.math.MathContext;
 final class DoubleText {
     private static final int MAX_LENGTH = 5 * 1024;
 
-    private static final MathContext GENERAL = new MathContext(17);
 
     private DoubleText() {}
 
@@ -95,16 +94,16 @@ final class DoubleText {
         }
     }
 
-    /** Formats like {@code %.17g} in C. */
-    static String formatGeneral(double value) {
+    /** Formats like {@code %.*g} in C. */
+    static String formatGeneral(double value, MathContext precision) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             return format(value);
         } else if (value == 0) {
             return 1 / value < 0 ? "-0" : "0";
         }
-        BigDecimal digits = new BigDecimal(value).round(GENERAL).stripTrailingZeros();
+        BigDecimal digits = new BigDecimal(value).round(precision).stripTrailingZeros();
         int exponent = digits.precision() - digits.scale() - 1;
-        if (exponent >= -4 && exponent < GENERAL.getPrecision()) {
+        if (exponent >= -4 && exponent < precision.getPrecision()) {
             return digits.toPlainString();
         }
         String mantissa = digits.movePointLeft(exponent).toPlainString();

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.util;
 
+import java.math.MathContext;
+import java.math.RoundingMode;
 /** Parses and formats numbers like Redis. */
 public final class Numbers {
     /** Length limit of the fast path, which keeps the digits of a fraction exact in a double. */
@@ -132,7 +134,12 @@ public final class Numbers {
 
     /** Formats like {@code %.17g} in C. */
     public static String formatDouble17(double value) {
-        return DoubleText.formatGeneral(value);
+        return DoubleText.formatGeneral(value, new MathContext(17));
+    }
+
+    /** Formats like {@code %.*g} in C, which rounds a tie to the even digit. */
+    public static String formatGeneral(double value, int digits) {
+        return DoubleText.formatGeneral(value, new MathContext(digits, RoundingMode.HALF_EVEN));
     }
 
     /** Formats with Redis' algorithm, which round-trips and almost always yields the fewest digits. */

@@ -1,7 +1,7 @@
 package io.clusterjar.engine.command.geo;
 
 /** Distances in metres on a spherical Earth. */
-final class Sphere {
+public final class Sphere {
     static final double RADIUS_METERS = 6372797.560856;
 
     private static final double RADIANS_PER_DEGREE = Math.PI / 180.0;
@@ -17,7 +17,7 @@ final class Sphere {
     }
 
     /** Returns the great-circle distance. */
-    static double distance(double longitude1, double latitude1, double longitude2, double latitude2) {
+    public static double distance(double longitude1, double latitude1, double longitude2, double latitude2) {
         double v = Trigonometry.sin((radians(longitude2) - radians(longitude1)) / 2);
         if (v == 0) {
             return latitudeDistance(latitude1, latitude2);
