@@ -7,7 +7,6 @@ import java.math.MathContext;
 final class DoubleText {
     private static final int MAX_LENGTH = 5 * 1024;
 
-
     private DoubleText() {}
 
     static double parse(byte[] bytes, int offset, int length) {

@@ -2,6 +2,7 @@ package io.clusterjar.engine.util;
 
 import java.math.MathContext;
 import java.math.RoundingMode;
+
 /** Parses and formats numbers like Redis. */
 public final class Numbers {
     /** Length limit of the fast path, which keeps the digits of a fraction exact in a double. */
