@@ -16,10 +16,12 @@ module io.clusterjar.core {
     exports io.clusterjar.simulation.client;
     exports io.clusterjar.simulation.plan;
     exports io.clusterjar.access to
+            io.clusterjar.control,
             io.clusterjar.edge,
             io.clusterjar.junit5,
             io.clusterjar.spring;
     exports io.clusterjar.internal.deployment to
+            io.clusterjar.control,
             io.clusterjar.edge,
             io.clusterjar.junit5,
             io.clusterjar.spring;

@@ -93,6 +93,20 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
+     * Loads modules on every Redis node, in addition to those of earlier calls and of {@code loadmodule} directives.
+     * The default is none. {@link #spec()} and the start throw {@link IllegalArgumentException} if a module's artifact
+     * is missing.
+     *
+     * @since 0.2.0
+     */
+    public B modules(RedisModule... modules) {
+        for (RedisModule module : Objects.requireNonNull(modules, "modules")) {
+            parameters.addModule(Objects.requireNonNull(module, "modules"));
+        }
+        return self();
+    }
+
+    /**
      * Sets a Redis configuration parameter on every node. Names are those of {@code CONFIG GET}.
      *
      * <p>{@code user} defines an ACL user with the rules of {@code ACL SETUSER}, as in

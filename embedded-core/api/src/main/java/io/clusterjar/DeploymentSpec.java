@@ -1,6 +1,8 @@
 package io.clusterjar;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ModuleParameter;
+import io.clusterjar.engine.config.ModuleSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.time.SeededRandom;
@@ -389,8 +391,8 @@ public final class DeploymentSpec {
     }
 
     /**
-     * Returns the topology, the version unless it is Redis 7.2, and the non-default parameters on one line. Ports,
-     * directory, seed and name are omitted, and secrets are masked.
+     * Returns the topology, the version unless it is Redis 7.2, the modules and the non-default parameters on one line.
+     * Ports, directory, seed and name are omitted, and secrets are masked.
      */
     @Override
     public String toString() {
@@ -415,6 +417,15 @@ public final class DeploymentSpec {
         ServerProfile profile = config().profile();
         if (profile != ServerProfile.REDIS_7_2) {
             out.append(" version=").append(profile.id());
+        }
+        if (config().hasModules()) {
+            ModuleSettings modules = config().modules();
+            out.append(" modules=").append(String.join(",", modules.ids()));
+            for (ModuleParameter parameter : modules.parameters()) {
+                if (!modules.text(parameter).equals(parameter.defaultValue())) {
+                    out.append(' ').append(parameter.name()).append('=').append(modules.text(parameter));
+                }
+            }
         }
         ServerConfig defaults = new ServerConfig(profile);
         for (ConfigKey key : ConfigKey.values()) {

@@ -16,7 +16,7 @@ import java.util.Objects;
  * {@code CLUSTERJAR_VERSION} selects it. For example, {@code mvn test -Dclusterjar.version=valkey-9.1} runs a whole
  * suite on Valkey 9.1. The default is {@link #REDIS_7_2}.
  *
- * <p>No version includes modules: JSON, Search, Bloom filters, time series and vector sets are not supported.
+ * <p>No version includes modules. {@link DeploymentBuilder#modules} adds them to any version.
  *
  * @since 0.1.0
  */
@@ -25,7 +25,7 @@ public enum ServerVersion {
     REDIS_7_2("redis-7.2"),
     /** Redis 7.4, which adds hash-field expiry. */
     REDIS_7_4("redis-7.4"),
-    /** Redis 8.8, without its modules. */
+    /** Redis 8.8. Its {@linkplain RedisModule modules} are loaded only on request. */
     REDIS_8_8("redis-8.8"),
     /** Valkey 8.1. */
     VALKEY_8_1("valkey-8.1"),

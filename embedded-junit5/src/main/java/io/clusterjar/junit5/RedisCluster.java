@@ -3,6 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -89,6 +90,13 @@ public @interface RedisCluster {
      * or to Redis 7.2.
      */
     ServerVersion[] version() default {};
+
+    /**
+     * The modules that every Redis node loads. Each needs its artifact on the class path. The default is none.
+     *
+     * @since 0.2.0
+     */
+    RedisModule[] modules() default {};
 
     /** Sets the password of every Redis node. Injected clients use it automatically. The default is none. */
     String password() default "";

@@ -2,6 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedSentinelBuilder;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -95,6 +96,13 @@ public @interface RedisSentinel {
      * or to Redis 7.2.
      */
     ServerVersion[] version() default {};
+
+    /**
+     * The modules that every Redis node loads. Each needs its artifact on the class path. The default is none.
+     *
+     * @since 0.2.0
+     */
+    RedisModule[] modules() default {};
 
     /**
      * Options for every sentinel, each as {@code "name=value"}, such as {@code "parallel-syncs=2"}.

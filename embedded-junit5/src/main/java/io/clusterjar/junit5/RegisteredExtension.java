@@ -3,6 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import io.clusterjar.junit5.Registrations.Registration;
@@ -164,6 +165,16 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
          */
         public S version(ServerVersion version) {
             return with(builder -> builder.version(version));
+        }
+
+        /**
+         * Loads modules on every Redis node. Each needs its artifact on the class path.
+         *
+         * @since 0.2.0
+         */
+        public S modules(RedisModule... modules) {
+            RedisModule[] copy = Objects.requireNonNull(modules, "modules").clone();
+            return with(builder -> builder.modules(copy));
         }
 
         /** Sets a configuration parameter on every Redis node, using its {@code CONFIG GET} name. */

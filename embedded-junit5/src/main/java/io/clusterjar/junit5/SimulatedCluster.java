@@ -2,6 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedClusterBuilder;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.check.Invariant;
 import java.lang.annotation.Documented;
@@ -102,6 +103,13 @@ public @interface SimulatedCluster {
      * or to Redis 7.2.
      */
     ServerVersion[] version() default {};
+
+    /**
+     * The modules that every Redis node loads. Each needs its artifact on the class path. The default is none.
+     *
+     * @since 0.2.0
+     */
+    RedisModule[] modules() default {};
 
     /**
      * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class

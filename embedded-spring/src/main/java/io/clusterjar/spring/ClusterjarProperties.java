@@ -19,6 +19,7 @@ import org.springframework.util.StringUtils;
  *
  * @param enabled whether to start Redis
  * @param version the server version, such as {@code valkey-9.1}, or null for the default
+ * @param modules the modules of every node, such as {@code json} and {@code search}
  * @param masters the number of cluster masters, or null for standalone
  * @param replicas the number of replicas per master
  * @param port the first of consecutive ports, or null for free ports
@@ -33,6 +34,7 @@ import org.springframework.util.StringUtils;
 record ClusterjarProperties(
         @DefaultValue("false") boolean enabled,
         @Nullable String version,
+        @DefaultValue List<String> modules,
         @Nullable Integer masters,
         @DefaultValue("0") int replicas,
         @Nullable Integer port,

@@ -29,6 +29,7 @@ final class EdgeProperties {
 
     /** The properties of {@code clusterjar.enabled}. The version is missing, because it is also a system property. */
     private static final List<String> TEST_PROPERTIES = List.of(
+            "modules",
             "masters",
             "replicas",
             "port",

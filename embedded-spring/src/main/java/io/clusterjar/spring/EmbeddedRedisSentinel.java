@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedSentinelBuilder;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -107,6 +108,13 @@ public @interface EmbeddedRedisSentinel {
      * or to Redis 7.2.
      */
     ServerVersion[] version() default {};
+
+    /**
+     * The modules that every Redis node loads. Each needs its artifact on the class path. The default is none.
+     *
+     * @since 0.2.0
+     */
+    RedisModule[] modules() default {};
 
     /** The password of every Redis node, or empty for none. The application is configured with it. */
     String password() default "";

@@ -1,6 +1,7 @@
 package io.clusterjar.agent;
 
 import io.clusterjar.DeploymentCustomizer;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.agent.internal.junit.SimulatedApplicationExtension;
 import io.clusterjar.check.Invariant;
@@ -123,6 +124,13 @@ public @interface SimulatedApplication {
      * or to Redis 7.2.
      */
     ServerVersion[] version() default {};
+
+    /**
+     * The modules that every Redis node loads. Each needs its artifact on the class path. The default is none.
+     *
+     * @since 0.2.0
+     */
+    RedisModule[] modules() default {};
 
     /**
      * Customizers for the builder of the {@link #deployment}, for options without an attribute. Each class needs a

@@ -10,6 +10,7 @@ import static io.clusterjar.frameworks.OptionType.FLAG;
 import static io.clusterjar.frameworks.OptionType.INT;
 import static io.clusterjar.frameworks.OptionType.INTS;
 import static io.clusterjar.frameworks.OptionType.LONG;
+import static io.clusterjar.frameworks.OptionType.MODULES;
 import static io.clusterjar.frameworks.OptionType.NAMES;
 import static io.clusterjar.frameworks.OptionType.PARAMETERS;
 import static io.clusterjar.frameworks.OptionType.PATH;
@@ -57,6 +58,7 @@ record DeploymentOption<T>(
             common("journal", FLAG, DeploymentBuilder::journal),
             common("engine", ENGINE, DeploymentBuilder::engine),
             common("version", VERSION, DeploymentBuilder::version),
+            common("modules", MODULES, (builder, modules) -> modules.forEach(builder::modules)),
             common("port", INT, DeploymentBuilder::port),
             common("ports", INTS, DeploymentOption::setPorts),
             common("directory", PATH, DeploymentBuilder::directory),

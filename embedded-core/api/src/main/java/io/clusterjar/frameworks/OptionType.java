@@ -1,6 +1,7 @@
 package io.clusterjar.frameworks;
 
 import io.clusterjar.NodeEngine;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.port.time.Durations;
 import java.math.BigInteger;
@@ -38,6 +39,18 @@ public interface OptionType<T> {
     OptionType<ServerVersion> VERSION = (label, raw) ->
             raw instanceof String id ? ServerVersion.parse(id) : (ServerVersion) single(label, raw, "version");
 
+    /** Constants or comma-separated names. The value has no order and no duplicates, because it is a cache key. */
+    OptionType<List<RedisModule>> MODULES = (label, raw) -> {
+        List<RedisModule> modules = strings(raw).stream()
+                .flatMap(names -> Arrays.stream(names.split(",", -1)))
+                .filter(name -> !name.isBlank())
+                .map(name -> module(label, name.strip()))
+                .distinct()
+                .sorted()
+                .toList();
+        return modules.isEmpty() ? null : modules;
+    };
+
     @SuppressWarnings("unchecked") // front ends pass either lines or a map of strings
     OptionType<Map<String, String>> PARAMETERS = (label, raw) -> raw instanceof String[] lines
             ? RedisParameters.parse(label, List.of(lines), false)
@@ -72,6 +85,16 @@ public interface OptionType<T> {
             case "false", "no", "off" -> false;
             default -> throw new IllegalArgumentException(label + "=" + text + " is neither true nor false");
         };
+    }
+
+    private static RedisModule module(String label, String name) {
+        for (RedisModule module : RedisModule.values()) {
+            if (module.name().equalsIgnoreCase(name)) {
+                return module;
+            }
+        }
+        throw new IllegalArgumentException(label + "=" + name + " is not one of "
+                + Arrays.toString(RedisModule.values()).toLowerCase(Locale.ROOT));
     }
 
     private static List<?> list(Object raw) {

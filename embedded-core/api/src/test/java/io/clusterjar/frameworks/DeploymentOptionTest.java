@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,8 @@ class DeploymentOptionTest {
     @EnumSource(DeploymentMode.class)
     void shouldHaveTheEffectOfTheBuilderMethodWhenAnOptionIsSet(DeploymentMode mode) throws IOException {
         for (DeploymentOption<?> option : DeploymentOption.ALL) {
-            if (option.mode() == null || option.mode() == mode) {
+            // The modules depend on this artifact, so their option has a test of its own.
+            if ((option.mode() == null || option.mode() == mode) && option.type() != OptionType.MODULES) {
                 Example example = example(option.name(), mode);
                 DeploymentBuilder<?> expected = mode.newBuilder();
                 example.call().accept(expected);
@@ -64,6 +66,23 @@ class DeploymentOptionTest {
                 .isThrownBy(
                         () -> DeploymentDescription.of(DeploymentMode.CLUSTER).with("quorum", "--quorum", 2))
                 .withMessage("--quorum does not apply to a cluster");
+    }
+
+    @ParameterizedTest
+    @EnumSource(DeploymentMode.class)
+    void shouldRequestTheSameModulesWhenTheirSpellingDiffers(DeploymentMode mode) {
+        DeploymentDescription none = DeploymentDescription.of(mode);
+        DeploymentDescription both = none.with("modules", "--modules", RedisModule.values());
+
+        assertThat(none.with("modules", "--modules", List.of("Search, json", "SEARCH")))
+                .isEqualTo(both)
+                .isNotEqualTo(none.with("modules", "--modules", "json"));
+        assertThat(none.with("modules", "--modules", "")).isEqualTo(none);
+        assertInvalid(
+                both, "The JSON module is not on the class path; add the dependency io.clusterjar:clusterjar-json");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> none.with("modules", "--modules", "json,graph"))
+                .withMessage("--modules=graph is not one of [json, search]");
     }
 
     private static void assertInvalid(DeploymentDescription description, String message) {

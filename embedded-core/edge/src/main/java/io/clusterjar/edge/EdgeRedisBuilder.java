@@ -1,6 +1,7 @@
 package io.clusterjar.edge;
 
 import io.clusterjar.ChronicleStorage;
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Storage;
 import io.clusterjar.edge.internal.backup.Restore;
@@ -17,9 +18,11 @@ import io.clusterjar.engine.port.net.Address;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ public final class EdgeRedisBuilder {
 
     private final Path directory;
     private final List<Map.Entry<String, String>> parameters = new ArrayList<>();
+    private final Set<RedisModule> modules = EnumSet.noneOf(RedisModule.class);
     private final List<Path> configFiles = new ArrayList<>();
     private final List<Consumer<EdgeEvent>> listeners = new ArrayList<>();
     private final OutboxOptions outbox = new OutboxOptions();
@@ -113,6 +117,17 @@ public final class EdgeRedisBuilder {
     /** Sets the server version to emulate. The default is Redis 7.2. A replica needs its master's or a later one. */
     public EdgeRedisBuilder version(ServerVersion version) {
         this.version = Objects.requireNonNull(version, "version");
+        return this;
+    }
+
+    /**
+     * Loads modules, in addition to those of earlier calls. Each needs its artifact on the class path. A replica and
+     * the machines of a cluster need the same modules as the servers whose data they receive.
+     *
+     * @since 0.2.0
+     */
+    public EdgeRedisBuilder modules(RedisModule... modules) {
+        this.modules.addAll(List.of(Objects.requireNonNull(modules, "modules")));
         return this;
     }
 
@@ -327,6 +342,7 @@ public final class EdgeRedisBuilder {
                 password,
                 tls,
                 version,
+                List.copyOf(modules),
                 parameters,
                 configFiles,
                 aclFile,

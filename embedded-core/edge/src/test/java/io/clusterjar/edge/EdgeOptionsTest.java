@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.edge.internal.options.EdgeDescription;
 import io.clusterjar.edge.internal.options.EdgeOption;
@@ -57,6 +58,7 @@ class EdgeOptionsTest {
         examples.put("bind=127.0.0.1,::1", it -> it.bind("127.0.0.1", "::1"));
         examples.put("port=7000", it -> it.port(7000));
         examples.put("version=valkey-9.1", it -> it.version(ServerVersion.VALKEY_9_1));
+        examples.put("modules=search,JSON", it -> it.modules(RedisModule.JSON, RedisModule.SEARCH));
         examples.put("config=hz=20;maxmemory=1gb", it -> it.config("hz", "20").config("maxmemory", "1gb"));
         examples.put("config-file=~a;~b", it -> it.configFile(a).configFile(b));
         examples.put("password=p,q", it -> it.password("p,q"));

@@ -6,6 +6,7 @@ import io.clusterjar.engine.config.FatalConfigException;
 import io.clusterjar.engine.config.RedisConfParser;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.InvalidRenameException;
+import io.clusterjar.engine.module.ModuleSet;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.runtime.os.ConfigFiles;
 import java.io.IOException;
@@ -47,10 +48,14 @@ public final class Main {
             Server version (redis-7.2 by default, redis-7.4, redis-8.8, valkey-8.1 or valkey-9.1):
                    java -jar clusterjar-server.jar /etc/valkey.conf --server-version valkey-9.1
 
+            Modules (json and search; a loadmodule directive also selects them):
+                   java -jar clusterjar-server.jar --modules json,search
+
             Every redis.conf directive can be passed as an option: --name value.
             """;
 
     private final ServerProfile profile;
+    private final List<String> modules;
     private final PrintStream out;
     private final PrintStream err;
     private final List<ServerRunner> servers = new ArrayList<>();
@@ -58,8 +63,9 @@ public final class Main {
     /** The content of standard input, which can be read only once. */
     private byte[] stdin = {};
 
-    private Main(ServerProfile profile, PrintStream out, PrintStream err) {
+    private Main(ServerProfile profile, List<String> modules, PrintStream out, PrintStream err) {
         this.profile = profile;
+        this.modules = modules;
         this.out = out;
         this.err = err;
     }
@@ -81,13 +87,15 @@ public final class Main {
     private static int run(List<String> args, PrintStream out, PrintStream err)
             throws IOException, InterruptedException {
         VersionOption version;
+        ModulesOption modules;
         try {
             version = VersionOption.parse(args);
+            modules = ModulesOption.parse(version.otherArgs());
         } catch (IllegalArgumentException e) {
             err.println("Fatal error, " + e.getMessage());
             return 1;
         }
-        return new Main(version.profile(), out, err).run(version.otherArgs());
+        return new Main(version.profile(), modules.ids(), out, err).run(modules.otherArgs());
     }
 
     private String product() {
@@ -169,7 +177,13 @@ public final class Main {
         ServerConfig config = ServerConfig.redisDefaults(profile);
         config.setLenient(true);
         if (sentinel) {
+            if (!modules.isEmpty()) {
+                throw new IllegalArgumentException("--modules cannot be combined with --sentinel");
+            }
             SentinelRunner.applyDefaults(config);
+        }
+        for (String module : modules) {
+            config.modules().request(module);
         }
         ServerConfReader directives = new ServerConfReader(config, workingDirectory, sentinel);
         if (file != null) {
@@ -177,6 +191,9 @@ public final class Main {
         }
         overrides.forEach(directives::read);
         directives.validate();
+        if (config.hasModules()) {
+            ModuleSet.of(config); // checks the class path and the parameters
+        }
         if (file != null) {
             config.filePath(file.toString());
         }

@@ -102,7 +102,7 @@ public final class DeploymentReport {
                 .query(() -> deployment.nodes().stream()
                         .map(node -> node.managedNode().failedRequests().all())
                         .toList());
-        VersionHints hints = new VersionHints();
+        VersionHints hints = new VersionHints(new LoadedModules(deployment));
         return failed.stream()
                 .flatMap(byProfile -> byProfile.entrySet().stream())
                 .flatMap(entry ->

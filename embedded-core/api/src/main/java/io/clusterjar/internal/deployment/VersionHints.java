@@ -3,10 +3,11 @@ package io.clusterjar.internal.deployment;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandSpec;
-import io.clusterjar.engine.config.Modules;
+import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains which versions have a command, option or parameter that a node has rejected. An instance serves one report
- * and is not thread-safe.
+ * Explains which version or module has a command, option or parameter that a node has rejected. An instance serves one
+ * report and is not thread-safe.
  */
 final class VersionHints {
     /** The tokens in the {@code arguments} field of a catalogue entry. */
@@ -29,15 +30,18 @@ final class VersionHints {
 
     private final Map<ServerProfile, Map<String, CommandSpec>> commands = new EnumMap<>(ServerProfile.class);
     private final Map<ServerProfile, ServerConfig> configs = new EnumMap<>(ServerProfile.class);
+    private final LoadedModules modules;
+
+    VersionHints(LoadedModules modules) {
+        this.modules = modules;
+    }
 
     /** Returns a hint if the request failed because the profile lacks a part of it. */
     Optional<String> explain(ServerProfile profile, List<String> request) {
         List<String> words =
                 request.stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
-        String module = Modules.ofCommand(words.get(0));
-        if (module != null) {
-            return Optional.of(display(words.get(0)) + " belongs to the " + module
-                    + " module. Modules are not supported in any version");
+        if (KnownModule.ofCommand(words.get(0)) != null) {
+            return modules.explainMissing(words.get(0)).or(() -> explainIndexType(words));
         }
         String name = commandName(words);
         CommandSpec spec = find(profile, name);
@@ -48,6 +52,14 @@ final class VersionHints {
             return explainParameters(profile, words);
         }
         return explainOptions(profile, spec, words).or(() -> explainSyntax(profile, words));
+    }
+
+    private Optional<String> explainIndexType(List<String> words) {
+        boolean indexesJson =
+                words.get(0).equals("ft.create") && Collections.indexOfSubList(words, List.of("on", "json")) >= 0;
+        return indexesJson && !modules.has(KnownModule.JSON.id())
+                ? Optional.of(LoadedModules.notLoaded("The option ON JSON of FT.CREATE", KnownModule.JSON))
+                : Optional.empty();
     }
 
     /** Returns {@code container|sub} if any version has that subcommand, otherwise the first word. */
@@ -61,6 +73,10 @@ final class VersionHints {
     private Optional<String> explainParameters(ServerProfile profile, List<String> words) {
         for (int i = 2; i < words.size(); i += 2) {
             String name = words.get(i);
+            KnownModule owner = KnownModule.ofParameter(name);
+            if (owner != null && !modules.has(owner.id())) {
+                return Optional.of(LoadedModules.notLoaded("The parameter " + name, owner));
+            }
             Optional<String> hint = hint(
                     "The parameter " + name,
                     profile,

@@ -2,6 +2,7 @@ package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.internal.launch.DataLoader.Source;
 import io.clusterjar.internal.settings.ClockSettings;
 import io.clusterjar.runtime.DiskFactory;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public record LaunchSpec(
         int eventLoops,
         boolean journal,
         boolean openBus,
-        DataLoader.@Nullable Source initialData,
+        @Nullable Source initialData,
         @Nullable Boolean recordRequests,
         ClockSettings clock,
         boolean production) {

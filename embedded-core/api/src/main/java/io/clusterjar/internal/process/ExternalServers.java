@@ -2,6 +2,8 @@ package io.clusterjar.internal.process;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigNames;
+import io.clusterjar.engine.config.ModuleDescriptor;
+import io.clusterjar.engine.config.ModuleParameter;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.Slots;
@@ -105,6 +107,7 @@ public final class ExternalServers {
             try {
                 controller.open();
                 checkVersion(controller, server);
+                checkModules(controller, server);
                 checkSettings(controller, server);
                 checkData(controller, server);
             } catch (IOException e) {
@@ -246,6 +249,19 @@ public final class ExternalServers {
         }
     }
 
+    private void checkModules(ServerController controller, Address server) {
+        if (!required.hasModules()) {
+            return;
+        }
+        String loaded = text(controller, "INFO", "modules");
+        for (ModuleDescriptor module : required.modules().resolved()) {
+            if (!loaded.contains("module:name=" + module.name() + ",")) {
+                throw new ExternalServerException(
+                        Reason.UNFIT, "The test needs the module " + module.name() + ", but " + server + " lacks it");
+            }
+        }
+    }
+
     private void checkSettings(ServerController controller, Address server) {
         if (canModify()) {
             return;
@@ -295,6 +311,9 @@ public final class ExternalServers {
     private Map<String, String> requiredParameters() {
         Map<String, String> defaults = new TreeMap<>();
         new ServerConfig(required.profile()).get(List.of("*"), defaults::put);
+        for (ModuleParameter parameter : required.modules().parameters()) {
+            defaults.put(parameter.name(), parameter.defaultValue());
+        }
         Map<String, String> different = new TreeMap<>();
         required.get(List.of("*"), (name, value) -> {
             if (!value.equals(defaults.get(name)) && !EXCLUDED_PARAMETERS.contains(name)) {

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.settings;
 
+import io.clusterjar.RedisModule;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigNames;
 import io.clusterjar.engine.config.InjectedBug;
@@ -24,6 +25,9 @@ public final class ConfigDraft {
 
     private boolean baselineComplete = true;
     private boolean skipsModules;
+    /** Null unless a setting concerns modules, so that other deployments load none of their classes. */
+    private @Nullable ModuleDraft modules;
+
     private @Nullable InjectedBug bug;
 
     /** Adds a parameter in {@code redis.conf} syntax. */
@@ -38,9 +42,17 @@ public final class ConfigDraft {
 
     /** Adds a parameter whose value is not quoted. */
     public void addLiteral(String name, String value) {
+        if (name.equalsIgnoreCase("loadmodule")) {
+            modules().add(name, value);
+            return;
+        }
         try {
             baseline().set(name, value);
         } catch (IllegalArgumentException e) {
+            if (ModuleDraft.handles(name)) {
+                modules().add(name, value);
+                return;
+            }
             if (isDirective(name)) {
                 throw e;
             }
@@ -50,6 +62,18 @@ public final class ConfigDraft {
             baselineComplete = false;
         }
         settings.add(Map.entry(name, value));
+    }
+
+    public void addModule(RedisModule module) {
+        modules().add(module);
+    }
+
+    /** Returns the settings that concern modules. */
+    ModuleDraft modules() {
+        if (modules == null) {
+            modules = new ModuleDraft();
+        }
+        return modules;
     }
 
     private ServerConfig baseline() {
@@ -96,6 +120,7 @@ public final class ConfigDraft {
     /** Applies all settings, which {@link #resolve} has validated, on top of those of configuration files. */
     void applyTo(ServerConfig config) {
         settings.forEach(setting -> config.set(setting.getKey(), setting.getValue()));
+        modules().applyParameters(config);
         if (bug != null) {
             config.inject(bug);
         }
@@ -111,6 +136,15 @@ public final class ConfigDraft {
      * @throws IllegalArgumentException if the profile lacks a parameter or value
      */
     public ServerConfig resolve(ServerProfile profile) {
+        ServerConfig config = resolveWithoutModules(profile);
+        if (modules != null) {
+            modules.request(config);
+            modules.applyParameters(config);
+        }
+        return config;
+    }
+
+    ServerConfig resolveWithoutModules(ServerProfile profile) {
         ServerConfig config =
                 profile == baseline().profile() && baselineComplete ? baseline().copy() : replay(profile);
         if (bug != null) {

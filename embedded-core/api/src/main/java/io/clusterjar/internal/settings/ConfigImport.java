@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * sentinel. Used once, by one thread.
  */
 final class ConfigImport implements RedisConfParser.Host {
-    private static final String EXPLICIT = "an explicit setting overrides it";
+    static final String EXPLICIT = "an explicit setting overrides it";
 
     /** The use of the files' {@code tls-*} directives. */
     enum TlsMode {
@@ -62,9 +62,9 @@ final class ConfigImport implements RedisConfParser.Host {
         this.draft = draft;
         this.aclFile = aclFile;
         this.tlsMode = tlsMode;
-        explicit = draft.resolve(profile);
+        explicit = draft.resolveWithoutModules(profile);
         config = new ServerConfig(profile);
-        modules = new ModuleFilter(draft.skipsModules(), profile, overridden);
+        modules = new ModuleFilter(draft, config, overridden);
         hasExplicitAcl = aclFile != null || !explicit.text(ConfigKey.ACLFILE).isEmpty();
         for (ConfigFile file : files) {
             for (Directive directive : file.directives()) {
@@ -107,6 +107,7 @@ final class ConfigImport implements RedisConfParser.Host {
     ServerConfig merge() {
         RedisConfParser parser = new RedisConfParser(config, this, tlsMode == TlsMode.INHERITED);
         parser.expect(order.stream().map(Directive::line).toList());
+        modules.request(tlsMode == TlsMode.INHERITED ? List.of() : order);
         boolean tls = usesTls();
         String certificateReason = tls ? certificateReason() : null;
         for (Directive directive : order) {
@@ -228,8 +229,8 @@ final class ConfigImport implements RedisConfParser.Host {
     private @Nullable String reason(Directive directive, RedisConfParser parser) {
         if (parser.isSkippedBySentinel(directive.line())) {
             return "a sentinel skips the directives of modules";
-        } else if (modules.removes(directive)) {
-            return ModuleFilter.REASON;
+        } else if (ModuleFilter.concernsModules(directive)) {
+            return modules.reasonToRemove(directive);
         }
         String subject = directive.argument(0);
         boolean isExplicit =

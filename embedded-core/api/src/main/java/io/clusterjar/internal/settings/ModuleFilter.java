@@ -1,60 +1,107 @@
 package io.clusterjar.internal.settings;
 
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.config.Modules;
 import io.clusterjar.engine.config.RedisConfParser.Line;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.module.ModuleSet;
 import io.clusterjar.engine.profile.ConfigFeature;
-import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Removes the directives and ACL rules of modules from the user's files. */
+/** Selects the modules of the user's files, and removes the directives and ACL rules of those that are skipped. */
 final class ModuleFilter {
-    static final String REASON = "the nodes start without modules";
+    private static final String LOAD_MODULE = "loadmodule";
 
     /** A rule for a command or category, alone or at either end of a selector. */
     private static final Pattern RULE =
             Pattern.compile("(?<=\\s|\\s\\()[+-](@?)([\\w.-]+)(\\|[\\w.-]+)?(?=\\)?(\\s|$))");
 
-    private final boolean skipsModules;
-    private final ServerProfile profile;
+    private final ConfigDraft draft;
+    private final ServerConfig config;
     private final List<String> overridden;
 
     /**
-     * @param skipsModules true if the builder sets an empty {@code loadmodule}
+     * @param config the configuration that the files are merged into
      * @param overridden receives a description of each removed rule
      */
-    ModuleFilter(boolean skipsModules, ServerProfile profile, List<String> overridden) {
-        this.skipsModules = skipsModules;
-        this.profile = profile;
+    ModuleFilter(ConfigDraft draft, ServerConfig config, List<String> overridden) {
+        this.draft = draft;
+        this.config = config;
         this.overridden = overridden;
     }
 
-    /**
-     * Returns true if the directive loads or configures a module.
-     *
-     * @throws io.clusterjar.engine.config.FatalConfigException if it does, and the builder does not skip modules
-     */
-    boolean removes(Directive directive) {
-        boolean loads = directive.name().equals("loadmodule");
-        if (!loads && !Modules.hasParameter(directive.name())) {
-            return false;
-        }
-        if (!skipsModules) {
-            throw directive
-                    .line()
-                    .error((loads
-                                    ? "loadmodule " + directive.argument(0)
-                                    : directive.name() + " is a module's parameter")
-                            + ": modules cannot be loaded. To start without them, set config(\"loadmodule\", \"\")");
-        }
-        return true;
+    static boolean concernsModules(Directive directive) {
+        return directive.name().equals(LOAD_MODULE) || Modules.hasParameter(directive.name());
     }
 
-    /** Returns a {@code user} line without its rules for modules, and any other line unchanged. */
+    /**
+     * Requests the modules of the builder and of the directives. Call it first, because a parameter or an ACL rule can
+     * precede its module.
+     *
+     * @throws io.clusterjar.engine.config.FatalConfigException if a directive names a module that cannot be loaded
+     */
+    void request(List<Directive> directives) {
+        draft.modules().request(config);
+        ModuleSet.of(config);
+        for (Directive directive : directives) {
+            if (directive.name().equals(LOAD_MODULE) && !draft.skipsModules()) {
+                List<String> words = directive.line().arguments();
+                try {
+                    config.modules()
+                            .load(directive.argument(0), words.subList(Math.min(1, words.size()), words.size()));
+                    ModuleSet.of(config);
+                } catch (IllegalArgumentException e) {
+                    throw refusal(directive, e.getMessage());
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the reason why a directive that concerns modules is not applied, or null if it is.
+     *
+     * @throws io.clusterjar.engine.config.FatalConfigException if its module is neither loaded nor skipped
+     */
+    @Nullable
+    String reasonToRemove(Directive directive) {
+        String name = directive.name();
+        if (name.equals(LOAD_MODULE)) {
+            boolean isLoaded = isLoaded(KnownModule.ofFile(directive.argument(0)));
+            return !draft.skipsModules() ? null : isLoaded ? ConfigImport.EXPLICIT : reason();
+        }
+        KnownModule owner = KnownModule.ofParameter(name);
+        if (isLoaded(owner)) {
+            return draft.modules().sets(name) ? ConfigImport.EXPLICIT : null;
+        } else if (draft.skipsModules()) {
+            return reason();
+        }
+        throw refusal(
+                directive,
+                name + " is a parameter of a module that is not loaded"
+                        + (owner == null || owner.artifact() == null ? "" : ". " + owner.advice()));
+    }
+
+    private static RuntimeException refusal(Directive directive, @Nullable String problem) {
+        return directive
+                .line()
+                .error(problem + ". To start without the file's modules, set config(\"loadmodule\", \"\")");
+    }
+
+    private String reason() {
+        return config.hasModules() ? "the nodes start without that module" : "the nodes start without modules";
+    }
+
+    private boolean isLoaded(@Nullable KnownModule module) {
+        return module != null && config.modules().isRequested(module.id());
+    }
+
+    /** Returns a {@code user} line without its rules for skipped modules, and any other line unchanged. */
     Line withoutModuleRules(Line line) {
         if (!line.text().stripLeading().regionMatches(true, 0, "user", 0, "user".length())) {
             return line;
@@ -64,7 +111,7 @@ final class ModuleFilter {
         while (rule.find()) {
             if (isAbsent(!rule.group(1).isEmpty(), rule.group(2).toLowerCase(Locale.ROOT))) {
                 overridden.add(line.source() + ":" + line.number() + ": " + ConfigSource.readable(rule.group()) + " ("
-                        + REASON + ")");
+                        + reason() + ")");
                 rule.appendReplacement(kept, "");
             }
         }
@@ -72,11 +119,12 @@ final class ModuleFilter {
     }
 
     private boolean isAbsent(boolean isCategory, String name) {
-        if (isCategory) {
-            return skipsModules && Modules.hasAclCategory(name);
+        KnownModule owner = isCategory ? KnownModule.ofAclCategory(name) : KnownModule.ofCommand(name);
+        if (isLoaded(owner)) {
+            return false;
+        } else if (owner == KnownModule.VECTOR_SET && config.profile().has(ConfigFeature.BUILT_IN_VECTOR_SETS)) {
+            return true;
         }
-        return Modules.VECTOR_SET.equals(Modules.ofCommand(name))
-                ? skipsModules || profile.has(ConfigFeature.BUILT_IN_VECTOR_SETS)
-                : skipsModules && name.contains(".");
+        return draft.skipsModules() && (owner != null || (!isCategory && name.contains(".")));
     }
 }

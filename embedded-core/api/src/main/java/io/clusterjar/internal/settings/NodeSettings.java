@@ -225,6 +225,9 @@ public final class NodeSettings {
                     throw new IllegalArgumentException(
                             "cluster-enabled=yes: a sentinel cannot join a cluster. Remove it");
                 }
+                if (sentinel.hasModules()) {
+                    throw new IllegalArgumentException("loadmodule: a sentinel cannot load modules. Remove it");
+                }
                 TlsParameters.applyToSentinels(sentinel, own, usesTls ? config : null);
                 return sentinel;
             } catch (FatalConfigException e) {

@@ -175,6 +175,7 @@ public final class RedisServerSpecs {
         features.put("openBus()", launch.openBus());
         features.put("storage(..)", !launch.disks().equals(DiskFactory.memory()));
         features.put("rename-command", !config.commandRenames().isEmpty());
+        features.put("modules(..)", engine == NodeEngine.PROCESS && config.hasModules());
         features.put("unformed(..)", engine == NodeEngine.EXTERNAL && !shape.joined());
         features.forEach((feature, used) -> {
             if (used) {

@@ -60,26 +60,33 @@ public abstract class CommonOptions {
     private @Nullable String version;
 
     @Option(
+            names = "--modules",
+            paramLabel = "NAMES",
+            order = 21,
+            description = "Load these comma-separated modules on every node: json, search (default: none).")
+    private List<String> modules = new ArrayList<>();
+
+    @Option(
             names = "--config",
             paramLabel = "NAME=VALUE",
-            order = 21,
+            order = 22,
             description = "Set a redis.conf parameter on every node; repeatable.")
     private List<String> config = new ArrayList<>();
 
     @Option(
             names = "--config-file",
             paramLabel = "FILE",
-            order = 22,
+            order = 23,
             description = "Apply a redis.conf, valkey.conf or sentinel.conf; repeatable. Options take precedence.")
     private List<Path> configFile = new ArrayList<>();
 
-    @Option(names = "--acl-file", paramLabel = "FILE", order = 23, description = "Load an ACL file on every node.")
+    @Option(names = "--acl-file", paramLabel = "FILE", order = 24, description = "Load an ACL file on every node.")
     private @Nullable Path aclFile;
 
     @Option(
             names = "--initial-data",
             paramLabel = "FILE",
-            order = 24,
+            order = 25,
             description = "Load an RDB, AOF or command file at the start and at each reset.")
     private @Nullable Path initialData;
 
@@ -87,7 +94,7 @@ public abstract class CommonOptions {
             names = "--node-timeout",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            order = 25,
+            order = 26,
             description = "Time until an unreachable node counts as failed: cluster-node-timeout (default: 15s), or"
                     + " Sentinel's down-after-milliseconds (default: 30s).")
     private @Nullable Duration nodeTimeout;

@@ -77,7 +77,7 @@ public final class DeploymentOptions extends CommonOptions {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            order = 26,
+            order = 27,
             description = "Seed of the nodes' randomness, such as their IDs (default: random).")
     private @Nullable Long seed;
 

@@ -2,11 +2,14 @@ package io.clusterjar.control.client;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.control.session.TopologyStrategy;
+import io.clusterjar.internal.deployment.LoadedModules;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -36,9 +39,11 @@ public final class CommandPolicy {
     private static final Set<String> SCRIPTS = AllowLists.words("eval eval_ro evalsha evalsha_ro fcall fcall_ro");
 
     private final RedisDeployment deployment;
+    private final LoadedModules modules;
 
     CommandPolicy(RedisDeployment deployment) {
         this.deployment = deployment;
+        modules = new LoadedModules(Handles.deployment(deployment));
     }
 
     /** Returns the name of a command as in {@link AllowLists#COMMANDS}. */
@@ -55,11 +60,14 @@ public final class CommandPolicy {
     Optional<String> refusal(List<String> args) {
         String command = nameOf(args);
         if (!AllowLists.COMMANDS.contains(command) && !CONTAINERS.contains(command)) {
-            return Optional.of(reasonForUnlisted(command));
+            // Modules use no file, program or outside address. Their internal commands start with an underscore.
+            boolean isOfModule = !command.startsWith("_") && modules.hasCommand(command);
+            return isOfModule ? Optional.empty() : Optional.of(reasonForUnlisted(command));
         }
         return switch (command) {
-            case "config|set" -> checkOptions(args, 2, AllowLists.PARAMETERS);
-            case "sentinel|set" -> checkOptions(args, 3, AllowLists.SENTINEL_OPTIONS);
+            case "config|set" ->
+                checkOptions(args, 2, name -> AllowLists.PARAMETERS.contains(name) || modules.hasParameter(name));
+            case "sentinel|set" -> checkOptions(args, 3, AllowLists.SENTINEL_OPTIONS::contains);
             case "replicaof", "slaveof" ->
                 lower(String.join(" ", args.subList(1, args.size()))).equals("no one")
                         ? Optional.empty()
@@ -85,10 +93,11 @@ public final class CommandPolicy {
 
     /** Returns why the API does not set a parameter, or empty if it does. */
     public static Optional<String> refusalToSet(String name, String value) {
-        return checkOptions(List.of(RedisCli.bytesOf(name), RedisCli.bytesOf(value)), 0, AllowLists.PARAMETERS);
+        return checkOptions(
+                List.of(RedisCli.bytesOf(name), RedisCli.bytesOf(value)), 0, AllowLists.PARAMETERS::contains);
     }
 
-    private static String reasonForUnlisted(String command) {
+    private String reasonForUnlisted(String command) {
         if (FILE_COMMANDS.contains(command)) {
             return FILES;
         } else if (STREAMS.contains(command)) {
@@ -100,13 +109,14 @@ public final class CommandPolicy {
         } else if (command.equals("shutdown")) {
             return "it has no reply; stop or crash the node instead";
         }
-        return "it is not among the commands that are known to use no file, program or outside address";
+        return modules.explainMissing(command)
+                .orElse("it is not among the commands that are known to use no file, program or outside address");
     }
 
-    private static Optional<String> checkOptions(List<String> args, int first, Set<String> allowed) {
+    private static Optional<String> checkOptions(List<String> args, int first, Predicate<String> allowed) {
         for (int i = first; i < args.size(); i += 2) {
             String option = lower(args.get(i));
-            if (!allowed.contains(option)) {
+            if (!allowed.test(option)) {
                 return Optional.of(RedisCli.join(List.of(option)) + " cannot be set: " + reasonForOption(option));
             }
             if (i + 1 < args.size() && hasControlCharacter(args.get(i + 1))) {

@@ -4,9 +4,12 @@ import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
+import io.clusterjar.RedisModule;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.access.Handles;
 import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.TopologyStrategy;
+import io.clusterjar.internal.deployment.LoadedModules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,6 +75,10 @@ record Shape(
                 nodes.stream().filter(ClusterNode::isRunning).findFirst().orElse(null);
         if (sample != null) {
             calls.add(Code.of(".version($)", sample.version()));
+            List<RedisModule> modules = new LoadedModules(Handles.deployment(deployment)).constants();
+            if (!modules.isEmpty()) {
+                calls.add(Code.of(".modules($)", modules));
+            }
             config = read(deployment, () -> sample.execute("CONFIG", "GET", "*"), notes);
         }
         long detectionMs =

@@ -84,6 +84,12 @@ public enum KnownModule {
         return implemented ? "clusterjar-" + id : null;
     }
 
+    /** Returns a sentence that tells how to load the module, which must have an {@link #artifact}. */
+    public String advice() {
+        return "Add the dependency io.clusterjar:" + artifact() + " and set modules(RedisModule." + name()
+                + ") or --modules " + id;
+    }
+
     public static @Nullable KnownModule ofId(String id) {
         for (KnownModule module : values()) {
             if (module.id.equalsIgnoreCase(id)) {

@@ -63,6 +63,7 @@ public final class ClusterLauncher {
     public static EmbeddedCluster startSite(MachineSettings settings, ClusterSettings cluster) {
         EmbeddedClusterBuilder builder =
                 siteBuilder(cluster).name(settings.name()).version(settings.version());
+        settings.modules().forEach(builder::modules);
         settings.parameters().forEach(parameter -> builder.config(parameter.getKey(), parameter.getValue()));
         settings.configFiles().forEach(builder::configFile);
         builder.config("bind", "127.0.0.1");

@@ -51,6 +51,7 @@ public final class MachineLauncher {
                 .skipIdleTime(false)
                 .keepClockOnReset(false)
                 .config("appendonly", "yes");
+        settings.modules().forEach(builder::modules);
         NodeSettings nodeSettings = Handles.settings(builder);
         nodeSettings.useInProduction(production);
         for (Map.Entry<String, String> parameter : settings.parameters()) {

@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.machine;
 
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Storage;
 import io.clusterjar.edge.EdgeEvent;
@@ -27,6 +28,7 @@ public record MachineSettings(
         @Nullable String password,
         @Nullable TlsFiles tls,
         ServerVersion version,
+        List<RedisModule> modules,
         List<Map.Entry<String, String>> parameters,
         List<Path> configFiles,
         @Nullable Path aclFile,
@@ -34,6 +36,7 @@ public record MachineSettings(
         List<Consumer<EdgeEvent>> listeners) {
 
     public MachineSettings {
+        modules = List.copyOf(modules);
         parameters = List.copyOf(parameters);
         configFiles = List.copyOf(configFiles);
         listeners = List.copyOf(listeners);

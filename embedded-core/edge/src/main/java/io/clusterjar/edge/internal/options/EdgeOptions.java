@@ -11,8 +11,10 @@ import static io.clusterjar.edge.internal.options.EdgeOption.Kind.TEXT;
 import static io.clusterjar.edge.internal.options.EdgeOption.Kind.WORDS;
 import static io.clusterjar.frameworks.OptionType.INT;
 import static io.clusterjar.frameworks.OptionType.LONG;
+import static io.clusterjar.frameworks.OptionType.MODULES;
 import static io.clusterjar.frameworks.OptionType.VERSION;
 
+import io.clusterjar.RedisModule;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeDescription.Value;
@@ -61,6 +63,7 @@ public final class EdgeOptions {
         add("bind", WORDS, "bind", "Addresses to listen on.", (b, v) -> b.bind(v.words()));
         add("port", NUMBER, "port", "Port for clients.", (b, v) -> b.port(v.as(INT)));
         add("version", TEXT, "version", "Server to emulate, such as valkey-9.1.", (b, v) -> b.version(v.as(VERSION)));
+        add("modules", WORDS, "modules", "Modules to load: json, search.", EdgeOptions::setModules);
         add("config", PARAMETERS, "config", "Redis parameters.", (b, v) -> v.parameters()
                 .forEach(b::config));
         add("config-file", PATHS, "configFile", "Files in the format of redis.conf.", (b, v) -> v.files()
@@ -82,6 +85,13 @@ public final class EdgeOptions {
                         v.file(), v.with("tls-key").file(), v.with("tls-ca").file()));
         addPart("tls-cert", "tls-key", PATH, "tls", "Private key of that certificate.");
         addPart("tls-cert", "tls-ca", PATH, "tls", "PEM certificate of the CA.");
+    }
+
+    private static void setModules(EdgeRedisBuilder builder, Value names) {
+        List<RedisModule> modules = MODULES.convert(names.label(), names.words());
+        if (modules != null) {
+            modules.forEach(builder::modules);
+        }
     }
 
     private void addStorage() {

@@ -58,6 +58,7 @@ public final class OutboxService implements AutoCloseable {
                 UUID.randomUUID().toString(),
                 null,
                 machine.settings().version(),
+                List.of(),
                 List.of(Map.entry("appendfsync", "always")),
                 List.of(),
                 null,
