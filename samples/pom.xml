@@ -134,6 +134,20 @@
     <!-- The benchmarks of src/jmh/java go into the same jar: java -cp samples/target/clusterjar-samples.jar org.openjdk.jmh.Main -->
     <profile>
       <id>benchmarks</id>
+      <!-- Spring Boot and Redisson ask for newer versions than Lettuce and Jedis do. -->
+      <properties>
+        <netty.version>4.2.17.Final</netty.version>
+        <slf4j.version>2.0.18</slf4j.version>
+      </properties>
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>io.projectreactor</groupId>
+            <artifactId>reactor-core</artifactId>
+            <version>3.8.5</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
       <dependencies>
         <dependency>
           <groupId>org.openjdk.jmh</groupId>
