@@ -1,5 +1,6 @@
 package io.clusterjar.engine.core;
 
+import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.intercept.RequestRule;
@@ -208,6 +209,16 @@ public final class BlockedClients implements KeyListener {
         state.errorCounted = errorCounted;
         end(client);
         dispatcher.replyToBlocked(state, () -> reply.accept(new Reply(client.out)));
+    }
+
+    /** Unblocks a parked client with the last part of its command, which must not look up or change keys. */
+    public void resumeCall(Connection client, Consumer<Call> rest) {
+        BlockingState state = client.blocking;
+        if (state != null && state.cause == BlockingState.Cause.PARKED) {
+            env.time().update();
+            end(client);
+            dispatcher.replyToBlocked(state, () -> dispatcher.continueCall(state, rest));
+        }
     }
 
     /** Unblocks a client. Its buffered requests run at the end of the iteration. */

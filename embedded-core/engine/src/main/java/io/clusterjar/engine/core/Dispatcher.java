@@ -1,5 +1,8 @@
 package io.clusterjar.engine.core;
 
+import java.util.function.Consumer;
+import java.util.Objects;
+import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -595,6 +598,25 @@ public final class Dispatcher {
         if (interceptor != null && state.command != null && state.args != null) {
             interceptor.afterCommand(client, state.command, state.args);
             interceptor.afterReply(client, start, end);
+        }
+    }
+
+    /** Runs the last part of a parked command, and turns its failure into an error reply. */
+    void continueCall(BlockingState state, Consumer<Call> rest) {
+        Command command = Objects.requireNonNull(state.command);
+        EngineCall call = nextCall(state.client.caller, command, Objects.requireNonNull(state.args), true);
+        RespWriter out = state.client.out;
+        int start = out.length();
+        call.begin(false);
+        try {
+            rest.accept(call);
+        } catch (CommandError e) {
+            out.truncate(start);
+            out.error(e.text());
+        } catch (OutOfMemoryError e) {
+            out.truncate(start);
+            env.memory().await();
+            out.error(CommandError.outOfMemory().text());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.module;
 
+import org.jspecify.annotations.Nullable;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.RandomSource;
@@ -42,4 +43,8 @@ public interface ModuleContext {
 
     /** Runs a command as the server, without checks, and propagates it. Call it from a timer, not from a command. */
     void execute(int database, Args command);
+
+    /** Returns the port to the other shards, or null outside cluster mode. Call it in {@link ServerModule#start}. */
+    @Nullable
+    Shards shards();
 }

@@ -1,5 +1,10 @@
 package io.clusterjar.engine.node;
 
+import io.clusterjar.engine.port.net.Net;
+import io.clusterjar.engine.module.Shards;
+import io.clusterjar.engine.cluster.fanout.ClusterShards;
+import io.clusterjar.engine.cluster.ClusterAgent;
+import org.jspecify.annotations.Nullable;
 import io.clusterjar.engine.admin.InfoSections;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
@@ -28,6 +33,10 @@ public final class ModuleHost {
     private final List<ModuleInstance> instances = new ArrayList<>();
     private final List<KeyspaceListener> listeners = new ArrayList<>();
     private final ModuleKeyEvents events;
+    private final @Nullable ClusterAgent cluster;
+    private final @Nullable Net net;
+    /** Null until a module asks for it. */
+    private @Nullable ClusterShards shards;
 
     /**
      * Starts the modules of the engine's configuration. Call it before commands are renamed and users are loaded.
@@ -35,7 +44,14 @@ public final class ModuleHost {
      * @throws IllegalArgumentException if a module is missing or a parameter is invalid
      */
     public ModuleHost(Engine engine, InfoSections info) {
+        this(engine, info, null, null);
+    }
+
+    /** Starts the modules of a node, which is in cluster mode unless {@code cluster} is null. */
+    ModuleHost(Engine engine, InfoSections info, @Nullable ClusterAgent cluster, @Nullable Net net) {
         this.engine = engine;
+        this.cluster = cluster;
+        this.net = net;
         events = new ModuleKeyEvents(listeners, engine.role(), engine.env().memory());
         ModuleSet modules = ModuleSet.of(engine.env().config());
         engine.commands().setModuleCategories(modules.aclCategories());
@@ -50,7 +66,7 @@ public final class ModuleHost {
 
     private void start(ServerModule module, CommandCatalogue catalogue, InfoSections info) {
         ModuleInstance instance =
-                module.start(new Context(engine, engine.env().random().fork("module-" + module.id())));
+                module.start(new Context(this, engine, engine.env().random().fork("module-" + module.id())));
         instances.add(instance);
         for (CommandGroup group : instance.commands()) {
             for (CommandDefinition definition : group.definitions()) {
@@ -71,11 +87,24 @@ public final class ModuleHost {
         info.addModule(module.name(), instance::info);
     }
 
+    private @Nullable Shards shards() {
+        if (shards == null && cluster != null && net != null) {
+            shards = new ClusterShards(engine, cluster, net);
+        }
+        return shards;
+    }
+
     void reset() {
+        if (shards != null) {
+            shards.reset();
+        }
         instances.forEach(ModuleInstance::reset);
     }
 
     void close() {
+        if (shards != null) {
+            shards.close();
+        }
         instances.forEach(ModuleInstance::close);
     }
 
@@ -98,7 +127,7 @@ public final class ModuleHost {
         }
     }
 
-    private record Context(Engine engine, RandomSource random) implements ModuleContext {
+    private record Context(ModuleHost host, Engine engine, RandomSource random) implements ModuleContext {
         @Override
         public ServerConfig config() {
             return engine.env().config();
@@ -127,6 +156,11 @@ public final class ModuleHost {
         @Override
         public Keyspace keyspace() {
             return engine.dataset().databases();
+        }
+
+        @Override
+        public @Nullable Shards shards() {
+            return host.shards();
         }
 
         @Override

@@ -167,7 +167,7 @@ final class NodeParts {
         }
         installLaterClusterFeatures();
         ports.timers().allowSkipping(new NodeSkipping(saving, aof, checkpoints, commands.pubSub()));
-        modules = config.hasModules() ? new ModuleHost(engine, commands.info()) : null;
+        modules = config.hasModules() ? new ModuleHost(engine, commands.info(), cluster, ports.net()) : null;
         table.rename(config);
         commands.setHost(new NodeServerHost(process, replication, saving, aof, cluster, ports.disk()));
         commands.users().load();
