@@ -10,17 +10,24 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.SlotRange;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.KnownModule;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.module.ModuleSet;
 import io.clusterjar.engine.node.NodeInspector;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.StreamPlane;
+import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.internal.InternalCalls;
+import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.Versions;
 import io.clusterjar.runtime.ViewPorts;
 import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * that they cause and throw the API's exceptions. The API's node handles document the methods of the same names.
  */
 public final class Server {
+    private static final Duration SHARDS_TIMEOUT = Duration.ofSeconds(60);
+
     private final Deployment deployment;
     private final ManagedNode managedNode;
 
@@ -153,7 +162,29 @@ public final class Server {
 
     public @Nullable Object execute(String... words) {
         RequestArgs.check("words", words);
+        if (mayRunOnAllShards(words[0])) {
+            return executeOverConnection(words);
+        }
         return decode(() -> deployment.launcher().lifecycle().execute(managedNode, words));
+    }
+
+    /** Returns true for a module's keyless command in a cluster, which waits for the other shards. */
+    private boolean mayRunOnAllShards(String command) {
+        ServerConfig config = managedNode.definition().config();
+        return config.hasModules()
+                && config.flag(ConfigKey.CLUSTER_ENABLED)
+                && KnownModule.ofCommand(command) != null
+                && ModuleSet.of(config).specs().stream()
+                        .anyMatch(spec -> spec.name().equalsIgnoreCase(command) && !spec.hasKeys());
+    }
+
+    private @Nullable Object executeOverConnection(String... words) {
+        deployment.checkOpen();
+        try (InProcessConnections connection = InProcessConnections.administrative(deployment.launcher())) {
+            RespValue reply =
+                    InternalCalls.call(() -> connection.call(managedNode, SHARDS_TIMEOUT, RequestArgs.utf8(words)));
+            return JavaReplyDecoder.of(reply, RedisErrorException::new);
+        }
     }
 
     /** Like {@link #execute}, but under the command's original name, even if it was renamed or disabled. */

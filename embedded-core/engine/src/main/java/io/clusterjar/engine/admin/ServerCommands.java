@@ -83,7 +83,7 @@ final class ServerCommands implements CommandGroup {
             case MODULE_LIST -> ServerIdentity.writeModules(call.reply(), call.config());
             case MODULE_LOAD, MODULE_LOADEX ->
                 throw new CommandError("ERR Error loading the extension. Please check the server logs.");
-            case MODULE_UNLOAD -> throw new CommandError("ERR Error unloading module: no such module with that name");
+            case MODULE_UNLOAD -> throw unloadError(call);
             case LATENCY, LATENCY_HELP -> Help.reply(call, "LATENCY");
             case LATENCY_LATEST -> LatencyCommands.latest(call, server.latency());
             case LATENCY_HISTORY -> LatencyCommands.history(call, server.latency());
@@ -129,5 +129,15 @@ final class ServerCommands implements CommandGroup {
             return call.reply().verbatim(name + " ver." + ServerIdentity.version(call.config()) + "\n");
         }
         return call.reply().verbatim("Redis ver. " + call.profile().version() + "\n");
+    }
+
+    private static CommandError unloadError(Call call) {
+        String name = call.args().text(2);
+        boolean loaded = call.config().hasModules()
+                && call.config().modules().resolved().stream().anyMatch(module -> name.equals(module.name()));
+        return new CommandError("ERR Error unloading module: "
+                + (loaded
+                        ? "the module exports one or more module-side data types, can't unload"
+                        : "no such module with that name"));
     }
 }

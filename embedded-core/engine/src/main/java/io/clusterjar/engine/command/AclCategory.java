@@ -56,16 +56,14 @@ public final class AclCategory {
             "scripting",
             "array");
 
-    /** The number of bits that remain for the categories of modules. */
-    public static final int MODULE_LIMIT = Integer.SIZE - NAMES.size();
-
     private AclCategory() {}
 
     /** Returns the bit of one of a node's {@code moduleCategories}, or 0 for another name. */
     public static int ofModule(String name, List<String> moduleCategories) {
         int index = moduleCategories.indexOf(name.toLowerCase(Locale.ROOT));
-        if (index >= MODULE_LIMIT) {
-            throw new IllegalStateException("category=" + name + " does not fit: limit=" + MODULE_LIMIT);
+        int limit = Integer.SIZE - NAMES.size();
+        if (index >= limit) {
+            throw new IllegalStateException("category=" + name + " does not fit: limit=" + limit);
         }
         return index < 0 ? 0 : 1 << (NAMES.size() + index);
     }

@@ -1,9 +1,7 @@
 package io.clusterjar.engine.core;
 
-import java.util.function.Consumer;
-import java.util.Objects;
-import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.acl.Denial;
+import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandFlag;
@@ -17,7 +15,9 @@ import io.clusterjar.engine.recording.NodeRecorder;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.module;
 
-import org.jspecify.annotations.Nullable;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.RandomSource;
@@ -9,6 +8,7 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.util.NodeLog;
+import org.jspecify.annotations.Nullable;
 
 /** What a node offers to one module outside commands. It is valid for the life of the node, on the node's thread. */
 public interface ModuleContext {

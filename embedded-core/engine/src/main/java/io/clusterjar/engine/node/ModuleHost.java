@@ -1,11 +1,8 @@
 package io.clusterjar.engine.node;
 
-import io.clusterjar.engine.port.net.Net;
-import io.clusterjar.engine.module.Shards;
-import io.clusterjar.engine.cluster.fanout.ClusterShards;
-import io.clusterjar.engine.cluster.ClusterAgent;
-import org.jspecify.annotations.Nullable;
 import io.clusterjar.engine.admin.InfoSections;
+import io.clusterjar.engine.cluster.ClusterAgent;
+import io.clusterjar.engine.cluster.fanout.ClusterShards;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandCatalogue;
@@ -18,7 +15,9 @@ import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.module.ModuleInstance;
 import io.clusterjar.engine.module.ModuleSet;
 import io.clusterjar.engine.module.ServerModule;
+import io.clusterjar.engine.module.Shards;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
@@ -26,6 +25,7 @@ import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.util.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the modules of one engine, and connects them to its commands, keys and {@code INFO}. */
 public final class ModuleHost {

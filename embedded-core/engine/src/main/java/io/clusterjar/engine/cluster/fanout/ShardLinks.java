@@ -130,7 +130,8 @@ final class ShardLinks {
 
                 @Override
                 public void onReply(RespValue reply, int remaining) {
-                    if (reply instanceof RespValue.ErrorReply error && error.code().equals("NOAUTH")) {
+                    if (reply instanceof RespValue.ErrorReply error
+                            && error.code().equals("NOAUTH")) {
                         later(() -> connection.abort(CloseCause.RESET)); // the next one uses the current masterauth
                     }
                     receiver.accept(reply);

@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.core.CommandReplayer;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.NodeEnvironment;
@@ -168,6 +169,10 @@ final class AofFileLoader implements AutoCloseable {
         ServerProfile own = env.config().profile();
         if (has(own, unknown)) {
             return ""; // it is renamed
+        }
+        KnownModule module = KnownModule.ofCommand(unknown.text(0));
+        if (module != null && module.artifact() != null) {
+            return env.config().modules().isRequested(module.id()) ? "" : ". " + module.advice();
         }
         Set<ServerProfile> candidates = EnumSet.allOf(ServerProfile.class);
         try {
