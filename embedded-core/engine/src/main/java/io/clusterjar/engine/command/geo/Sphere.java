@@ -8,6 +8,17 @@ public final class Sphere {
 
     private Sphere() {}
 
+    /** Returns true if a position has a geohash. The regions around the poles have none. */
+    public static boolean isIndexable(double longitude, double latitude) {
+        return Math.abs(longitude) <= GeoPoint.MAX_LONGITUDE && Math.abs(latitude) <= GeoPoint.MAX_LATITUDE;
+    }
+
+    /** Returns the longitude and the latitude that {@code GEOADD} stores for a position: the centre of its cell. */
+    public static double[] round(double longitude, double latitude) {
+        long bits = GeoCell.of(new GeoPoint(longitude, latitude), GeoCell.MAX_STEP).bits();
+        return new double[] {GeoCell.longitude(bits), GeoCell.latitude(bits)};
+    }
+
     static double radians(double degrees) {
         return degrees * RADIANS_PER_DEGREE;
     }

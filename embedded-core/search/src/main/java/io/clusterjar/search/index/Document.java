@@ -1,0 +1,110 @@
+package io.clusterjar.search.index;
+
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.text.Language;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One version of a key in an index. Each write of the key replaces it with a document that has a higher ID. */
+public final class Document {
+    private static final double[] NO_NUMBERS = {};
+
+    private final int id;
+    private final float score;
+    private final @Nullable String payload;
+    private final Language language;
+    private final int length;
+    private final int maxFrequency;
+    private final @Nullable Datum[] sortValues;
+    private final double[] @Nullable [] numbers;
+    private String key;
+
+    /** The first expiry time of the key or one of its hash fields. */
+    final long deadlineMs;
+
+    /** The lists that hold this document, so that its removal needs no search. */
+    private final List<Postings<?>> lists = new ArrayList<>();
+
+    /** The number of word positions in the document's postings. */
+    int positionCount;
+
+    Document(int id, String key, DocumentContent content, long deadlineMs) {
+        this.id = id;
+        this.key = key;
+        this.deadlineMs = deadlineMs;
+        score = content.score;
+        payload = content.payload;
+        language = content.language;
+        length = content.text.length();
+        maxFrequency = content.text.maxFrequency();
+        sortValues = content.sortValues;
+        numbers = content.numbers;
+    }
+
+    <E> void addTo(Postings<E> list, E entry) {
+        if (list.add(id, entry)) {
+            lists.add(list);
+        }
+    }
+
+    int listCount() {
+        return lists.size();
+    }
+
+    void leaveLists() {
+        for (Postings<?> list : lists) {
+            list.remove(id);
+        }
+        lists.clear();
+    }
+
+    public int id() {
+        return id;
+    }
+
+    public String key() {
+        return key;
+    }
+
+    void rename(String key) {
+        this.key = key;
+    }
+
+    public float score() {
+        return score;
+    }
+
+    public @Nullable String payload() {
+        return payload;
+    }
+
+    public Language language() {
+        return language;
+    }
+
+    /** Returns the number of words, each counted with the weight of its field. */
+    public int length() {
+        return length;
+    }
+
+    /** Returns the highest frequency of any term. */
+    public int maxFrequency() {
+        return maxFrequency;
+    }
+
+    /**
+     * Returns the indexed values of a numeric field, or the longitude and the latitude of each place of a geo field.
+     * The caller must not change them.
+     */
+    public double[] numbers(Field field) {
+        double[] values = field.number() < numbers.length ? numbers[field.number()] : null;
+        return values == null ? NO_NUMBERS : values;
+    }
+
+    /** Returns the value of a {@code SORTABLE} field, or null if it is absent or the field is not sortable. */
+    public @Nullable Datum sortValue(Field field) {
+        return field.number() < sortValues.length ? sortValues[field.number()] : null;
+    }
+}

@@ -1,0 +1,136 @@
+package io.clusterjar.search.index;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.FieldOption;
+import io.clusterjar.search.schema.Schema;
+import io.clusterjar.search.text.Language;
+import io.clusterjar.search.text.Terms;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+
+/** Everything that one key adds to an index. All fields are read and checked before the index changes. */
+final class DocumentContent {
+    final float score;
+    final @Nullable String payload;
+    final Language language;
+    final TextContent text;
+    final @Nullable Datum[] sortValues;
+
+    /** By field number: the indexed numbers, or the longitude and the latitude of each place. */
+    final double[] @Nullable [] numbers;
+
+    /** Each adds the values of one field other than text to the index. */
+    final List<Consumer<Document>> additions = new ArrayList<>();
+
+    private final Index index;
+    private final Source source;
+
+    DocumentContent(Index index, Source source) {
+        this.index = index;
+        this.source = source;
+        Schema schema = index.schema();
+        Datum ownScore = special(schema.scoreField());
+        score = (float) (ownScore == null ? schema.score() : ownScore.number().orElse(schema.score()));
+        Datum ownPayload = special(schema.payloadField());
+        payload = ownPayload == null ? null : ownPayload.text();
+        Datum languageName = special(schema.languageField());
+        Language ownLanguage = languageName == null ? null : Language.of(languageName.text());
+        language = ownLanguage == null ? schema.language() : ownLanguage;
+        text = new TextContent(index, language);
+        sortValues = new Datum[schema.fields().size()];
+        numbers = new double[schema.fields().size()][];
+    }
+
+    private @Nullable Datum special(@Nullable String identifier) {
+        Datum value = identifier == null ? null : source.first(identifier);
+        return Datum.NULL.equals(value) ? null : value;
+    }
+
+    /**
+     * Reads a field.
+     *
+     * @throws CommandError with the text of the indexing failure
+     */
+    void read(Field field) {
+        if (field.has(FieldOption.NOINDEX) && !field.has(FieldOption.SORTABLE)) {
+            return;
+        }
+        boolean isPresent =
+                switch (field.type()) {
+                    case NUMERIC -> readNumbers(field);
+                    case VECTOR -> readVectors(field);
+                    case TEXT, TAG, GEO, GEOSHAPE -> readStrings(field);
+                };
+        if (!isPresent && field.has(FieldOption.INDEXMISSING)) {
+            additions.add(index.data(field)::addMissing);
+        }
+    }
+
+    private boolean readNumbers(Field field) {
+        double[] values = source.numbers(field);
+        if (values == null) {
+            return false;
+        }
+        if (field.has(FieldOption.SORTABLE) && values.length > 0) {
+            sortValues[field.number()] = Datum.of(values[0]);
+        }
+        if (!field.has(FieldOption.NOINDEX)) {
+            numbers[field.number()] = values;
+            additions.add(document -> index.data(field).addNumbers(document, values));
+        }
+        return true;
+    }
+
+    private boolean readVectors(Field field) {
+        byte[][] vectors = source.vectors(field, index.vectors(field));
+        if (vectors != null && vectors.length > 0) {
+            additions.add(document -> index.vectors(field).add(document.id(), vectors));
+        }
+        return vectors != null;
+    }
+
+    private boolean readStrings(Field field) {
+        List<String> values = source.strings(field);
+        if (values == null) {
+            return false;
+        }
+        if (field.has(FieldOption.SORTABLE) && !values.isEmpty()) {
+            String first = values.get(0);
+            sortValues[field.number()] = Datum.of(field.has(FieldOption.UNF) ? first : Terms.lowerCase(first));
+        }
+        if (!field.has(FieldOption.NOINDEX)) {
+            analyze(field, values);
+        }
+        return true;
+    }
+
+    private void analyze(Field field, List<String> values) {
+        FieldData data = index.data(field);
+        switch (field.type()) {
+            case TEXT -> text.add(field, values);
+            case TAG -> {
+                List<String> tags = Tags.split(field, values);
+                additions.add(document -> data.addTags(document, tags));
+            }
+            case GEO -> {
+                List<Place> places = values.stream().map(Place::parse).toList();
+                numbers[field.number()] = places.stream()
+                        .flatMapToDouble(place -> DoubleStream.of(place.longitude(), place.latitude()))
+                        .toArray();
+                additions.add(document -> data.addPlaces(document, places));
+            }
+            case GEOSHAPE -> {
+                for (String value : values) {
+                    Shape shape = Shape.parse(value);
+                    additions.add(document -> data.addShape(document, shape));
+                }
+            }
+            case NUMERIC, VECTOR -> throw new IllegalArgumentException("type=" + field.type() + " has no strings");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.clusterjar.search.index;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.store.HashValue;
+import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.schema.Arguments;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.vector.VectorIndex;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A hash at one moment. A field that has expired is missing, even if the node has not deleted it yet. */
+final class HashSource implements Source {
+    private final HashValue hash;
+    private final long nowMs;
+    private long deadlineMs = Long.MAX_VALUE;
+    private boolean sawExpiredField;
+
+    HashSource(HashValue hash, long nowMs) {
+        this.hash = hash;
+        this.nowMs = nowMs;
+    }
+
+    /** Returns the first expiry time of the fields that were read. */
+    long deadlineMs() {
+        return deadlineMs;
+    }
+
+    boolean sawExpiredField() {
+        return sawExpiredField;
+    }
+
+    @Override
+    public @Nullable List<String> strings(Field field) {
+        byte[] value = get(field.identifier());
+        return value == null ? null : List.of(Bytes.text(value));
+    }
+
+    @Override
+    public double @Nullable [] numbers(Field field) {
+        byte[] value = get(field.identifier());
+        if (value == null) {
+            return null;
+        }
+        double number = Arguments.toDouble(Bytes.text(value));
+        if (Double.isNaN(number)) {
+            throw new CommandError("Invalid numeric value: '" + Bytes.text(value) + "'");
+        }
+        return new double[] {number};
+    }
+
+    @Override
+    public byte @Nullable [][] vectors(Field field, VectorIndex index) {
+        byte[] value = get(field.identifier());
+        return value == null ? null : index.fromHash(value);
+    }
+
+    @Override
+    public @Nullable Datum first(String identifier) {
+        byte[] value = get(identifier);
+        return value == null ? null : Datum.of(Bytes.text(value));
+    }
+
+    private byte @Nullable [] get(String name) {
+        byte[] field = Bytes.latin1(name);
+        long expiryMs = hash.expiryMs(field);
+        if (expiryMs != KeyEntry.NEVER) {
+            if (expiryMs < nowMs) {
+                sawExpiredField = true;
+                return null;
+            }
+            deadlineMs = Math.min(deadlineMs, expiryMs);
+        }
+        return hash.get(field);
+    }
+}

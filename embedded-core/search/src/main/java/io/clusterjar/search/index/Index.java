@@ -1,0 +1,244 @@
+package io.clusterjar.search.index;
+
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.Schema;
+import io.clusterjar.search.text.Stemmers;
+import io.clusterjar.search.vector.VectorIndex;
+import io.clusterjar.search.words.Synonyms;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The documents of one index on one node, and the structures that find them. Its {@link Indexer} makes all changes.
+ * Used only on the node's thread.
+ */
+public final class Index {
+    private static final int DIALECTS = 4;
+
+    private final Stemmers stemmers;
+    private final Synonyms synonyms;
+    private final SearchConfig config;
+    private final Postings<Document> documents = new Postings<>();
+    private final Map<String, Document> documentsByKey = new HashMap<>();
+    private final NavigableMap<String, Postings<Posting>> terms = new TreeMap<>();
+    private final List<FieldData> fields = new ArrayList<>();
+    private final IndexErrors errors = new IndexErrors();
+    private final boolean[] usedDialects = new boolean[DIALECTS];
+    private Schema schema;
+    private boolean isDropped;
+    private long totalLength;
+    private long recordCount;
+    private long positionCount;
+    private long useCount;
+    private long lastUseMs;
+
+    /** The ID of the newest document. */
+    int maxId;
+
+    Index(Schema schema, Synonyms synonyms, Stemmers stemmers, SearchConfig config, long nowMs) {
+        this.synonyms = synonyms;
+        this.config = config;
+        this.schema = schema;
+        this.stemmers = stemmers;
+        lastUseMs = nowMs;
+        extend(schema);
+    }
+
+    /** Replaces the schema with one that has the same fields, and possibly more. */
+    void extend(Schema extended) {
+        schema = extended;
+        for (Field field : extended.fields().subList(fields.size(), extended.fields().size())) {
+            fields.add(new FieldData(field));
+        }
+    }
+
+    Document add(String key, DocumentContent content, long deadlineMs) {
+        Document document = new Document(++maxId, key, content, deadlineMs);
+        documentsByKey.put(key, document);
+        documents.add(document.id(), document);
+        content.text.terms.forEach((term, occurrences) -> {
+            Posting posting = occurrences.toPosting(document, schema);
+            document.addTo(Postings.in(terms, term), posting);
+            document.positionCount += posting.positions().length;
+        });
+        content.additions.forEach(addition -> addition.accept(document));
+        count(document, 1);
+        return document;
+    }
+
+    void remove(Document document) {
+        count(document, -1);
+        documentsByKey.remove(document.key());
+        documents.remove(document.id());
+        document.leaveLists();
+        for (FieldData field : fields) {
+            if (field.vectors != null) {
+                field.vectors.remove(document.id());
+            }
+        }
+    }
+
+    private void count(Document document, long sign) {
+        totalLength += sign * document.length();
+        recordCount += sign * document.listCount();
+        positionCount += sign * document.positionCount;
+    }
+
+    void rename(Document document, String key) {
+        documentsByKey.remove(document.key());
+        document.rename(key);
+        documentsByKey.put(key, document);
+    }
+
+    void markDropped() {
+        isDropped = true;
+    }
+
+    void countUse(long nowMs) {
+        useCount++;
+        lastUseMs = nowMs;
+    }
+
+    long lastUseMs() {
+        return lastUseMs;
+    }
+
+    FieldData data(Field field) {
+        return fields.get(field.number());
+    }
+
+    // ---- Definition
+
+    public String name() {
+        return schema.name();
+    }
+
+    public Schema schema() {
+        return schema;
+    }
+
+    public Synonyms synonyms() {
+        return synonyms;
+    }
+
+    public SearchConfig config() {
+        return config;
+    }
+
+    public Stemmers stemmers() {
+        return stemmers;
+    }
+
+    /** Returns true once the index was dropped, flushed or replaced by a load. */
+    public boolean isDropped() {
+        return isDropped;
+    }
+
+    // ---- Lookups. All results are in the order of document IDs.
+
+    public Postings<Document> documents() {
+        return documents;
+    }
+
+    public @Nullable Document document(int id) {
+        return documents.find(id);
+    }
+
+    public @Nullable Document document(String key) {
+        return documentsByKey.get(key);
+    }
+
+    /** Returns the words of all text fields in byte order, with their stems, phonetic codes and synonym groups. */
+    public NavigableMap<String, Postings<Posting>> terms() {
+        return Collections.unmodifiableNavigableMap(terms);
+    }
+
+    /** Returns the postings of a word, or of a stem, phonetic code or synonym group with its prefix. */
+    public Postings<Posting> postings(String term) {
+        Postings<Posting> found = terms.get(term);
+        return found == null ? new Postings<>() : found;
+    }
+
+    public NavigableMap<String, Postings<Document>> tags(Field field) {
+        return Collections.unmodifiableNavigableMap(data(field).tags);
+    }
+
+    /** Returns the documents that have a number of a field in a range. */
+    public List<Document> range(
+            Field field, double min, boolean includesMin, double max, boolean includesMax, WorkBudget budget) {
+        return data(field).range(min, includesMin, max, includesMax, budget);
+    }
+
+    /** Returns the number of values of a field in a range, but stops counting at a limit. */
+    public int countRange(Field field, double min, boolean includesMin, double max, boolean includesMax, int limit) {
+        return data(field).countRange(min, includesMin, max, includesMax, limit);
+    }
+
+    /** Returns the documents that have a place of a field in a circle. */
+    public List<Document> withinRadius(
+            Field field, double longitude, double latitude, double meters, WorkBudget budget) {
+        return data(field).withinRadius(longitude, latitude, meters, budget);
+    }
+
+    /** Returns the documents whose shape has a relation to a shape in well-known text. */
+    public List<Document> shapes(Field field, Shape.Relation relation, String wkt, WorkBudget budget) {
+        return data(field).shapes(relation, Shape.parse(wkt), budget);
+    }
+
+    /** Returns the documents that lack a field with {@code INDEXMISSING}. */
+    public Postings<Document> missing(Field field) {
+        return data(field).missing;
+    }
+
+    public VectorIndex vectors(Field field) {
+        return Objects.requireNonNull(data(field).vectors, "not a vector field");
+    }
+
+    // ---- Statistics
+
+    /** Returns the mean {@link Document#length()}, or 0 without documents. */
+    public double averageLength() {
+        return documents.isEmpty() ? 0 : (double) totalLength / documents.size();
+    }
+
+    public int maxDocumentId() {
+        return maxId;
+    }
+
+    /** Returns the number of entries in all lists of terms, tags, numbers and places. */
+    public long recordCount() {
+        return recordCount;
+    }
+
+    public long positionCount() {
+        return positionCount;
+    }
+
+    public long useCount() {
+        return useCount;
+    }
+
+    public IndexErrors errors() {
+        return errors;
+    }
+
+    public IndexErrors errors(Field field) {
+        return data(field).errors;
+    }
+
+    /** Records that a query used a dialect, from 1 to 4. */
+    public void countDialect(int dialect) {
+        usedDialects[dialect - 1] = true;
+    }
+
+    public boolean wasQueriedIn(int dialect) {
+        return usedDialects[dialect - 1];
+    }
+}

@@ -1,0 +1,126 @@
+package io.clusterjar.search.index;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.json.path.JsonPath;
+import io.clusterjar.json.value.JsonArray;
+import io.clusterjar.json.value.JsonBoolean;
+import io.clusterjar.json.value.JsonNull;
+import io.clusterjar.json.value.JsonNumber;
+import io.clusterjar.json.value.JsonString;
+import io.clusterjar.json.value.JsonValue;
+import io.clusterjar.json.value.JsonWriter;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.FieldType;
+import io.clusterjar.search.vector.VectorIndex;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A JSON document. A field has several values if its path selects several, or one array. Nulls are skipped. */
+record JsonSource(JsonValue root) implements Source {
+
+    @Override
+    public @Nullable List<String> strings(Field field) {
+        List<JsonValue> selected = select(field);
+        if (selected.isEmpty()) {
+            return null;
+        }
+        List<String> strings = new ArrayList<>();
+        boolean isScalar = selected.size() == 1 && !(selected.get(0) instanceof JsonArray);
+        if (!isScalar && field.type() == FieldType.GEOSHAPE) {
+            throw new CommandError("GEOMETRY field does not support array type");
+        }
+        for (JsonValue value : flatten(selected)) {
+            if (value instanceof JsonString string) {
+                strings.add(string.byteString());
+            } else if (isScalar && field.type() == FieldType.TAG && value instanceof JsonBoolean flag) {
+                strings.add(String.valueOf(flag.value()));
+            } else if (!(value instanceof JsonNull)) {
+                throw isScalar ? wrongType(value) : new CommandError("TEXT/TAG fields can only contain strings or nulls");
+            }
+        }
+        return strings;
+    }
+
+    @Override
+    public double @Nullable [] numbers(Field field) {
+        List<JsonValue> selected = select(field);
+        if (selected.isEmpty()) {
+            return null;
+        }
+        boolean isScalar = selected.size() == 1 && !(selected.get(0) instanceof JsonArray);
+        List<JsonValue> values = flatten(selected);
+        double[] numbers = new double[values.size()];
+        int count = 0;
+        for (JsonValue value : values) {
+            if (value instanceof JsonNumber number) {
+                numbers[count++] = number.doubleValue();
+            } else if (!(value instanceof JsonNull)) {
+                throw isScalar ? wrongType(value) : new CommandError("NUMERIC fields can only contain numeric or nulls");
+            }
+        }
+        return Arrays.copyOf(numbers, count);
+    }
+
+    @Override
+    public byte @Nullable [][] vectors(Field field, VectorIndex index) {
+        List<JsonValue> selected = select(field);
+        return selected.isEmpty() ? null : index.fromJson(selected);
+    }
+
+    @Override
+    public @Nullable Datum first(String identifier) {
+        JsonPath path;
+        try {
+            path = JsonPath.compile(identifier);
+        } catch (CommandError e) {
+            return null; // A name that is no path selects nothing.
+        }
+        List<JsonValue> selected = path.select(root);
+        return selected.isEmpty() ? null : toDatum(selected.get(0));
+    }
+
+    private static Datum toDatum(JsonValue value) {
+        if (value instanceof JsonString string) {
+            return Datum.of(string.byteString());
+        } else if (value instanceof JsonNumber number) {
+            return Datum.of(number.doubleValue());
+        } else if (value instanceof JsonBoolean flag) {
+            return Datum.of(flag.value());
+        }
+        return value instanceof JsonNull ? Datum.NULL : Datum.of(Bytes.text(JsonWriter.toBytes(value)));
+    }
+
+    private List<JsonValue> select(Field field) {
+        return Objects.requireNonNull(field.path()).select(root);
+    }
+
+    private static List<JsonValue> flatten(List<JsonValue> selected) {
+        if (selected.size() != 1 || !(selected.get(0) instanceof JsonArray array)) {
+            return selected;
+        }
+        List<JsonValue> elements = new ArrayList<>(array.size());
+        for (int i = 0; i < array.size(); i++) {
+            elements.add(array.get(i));
+        }
+        return elements;
+    }
+
+    private static CommandError wrongType(JsonValue value) {
+        String reason;
+        if (value instanceof JsonString) {
+            reason = "String type can represent only TEXT, TAG, GEO or GEOMETRY field";
+        } else if (value instanceof JsonNumber) {
+            reason = "Numeric type can represent only NUMERIC field";
+        } else if (value instanceof JsonBoolean) {
+            reason = "Boolean type can be represent only TAG field";
+        } else {
+            reason = "Object type can represent only GEOMETRY fields";
+        }
+        return new CommandError("Invalid JSON type: " + reason);
+    }
+}

@@ -1,0 +1,59 @@
+package io.clusterjar.search.index;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.FieldOption;
+import io.clusterjar.search.text.Terms;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Turns the values of a tag field into tags. Without a separator, a value is neither split nor trimmed. */
+final class Tags {
+    /** The most tags in one field of a document. One with more fails to be indexed. */
+    static final int MAX_TAGS = 100_000;
+
+    private Tags() {}
+
+    static List<String> split(Field field, List<String> values) {
+        List<String> tags = new ArrayList<>();
+        for (String value : values) {
+            if (field.separator().isEmpty()) {
+                add(field, value, tags);
+                continue;
+            }
+            for (int start = 0; start <= value.length(); ) {
+                int separator = value.indexOf(field.separator(), start);
+                int end = separator < 0 ? value.length() : separator;
+                add(field, trim(value, start, end), tags);
+                start = end + 1;
+            }
+        }
+        return tags;
+    }
+
+    private static void add(Field field, String tag, List<String> tags) {
+        if (tag.isEmpty() && !field.has(FieldOption.INDEXEMPTY)) {
+            return;
+        }
+        if (tags.size() == MAX_TAGS) {
+            throw new CommandError("A field is limited to " + MAX_TAGS + " tags");
+        }
+        tags.add(field.has(FieldOption.CASESENSITIVE) ? tag : Terms.lowerCase(tag));
+    }
+
+    private static String trim(String value, int from, int to) {
+        int start = from;
+        int end = to;
+        while (start < end && isSpace(value.charAt(start))) {
+            start++;
+        }
+        while (end > start && isSpace(value.charAt(end - 1))) {
+            end--;
+        }
+        return value.substring(start, end);
+    }
+
+    private static boolean isSpace(char c) {
+        return c == ' ' || (c >= '\t' && c <= '\r');
+    }
+}
