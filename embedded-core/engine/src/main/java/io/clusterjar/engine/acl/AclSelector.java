@@ -306,6 +306,19 @@ public final class AclSelector {
                                 (pattern.access & READ) != 0 && pattern.glob.length == 1 && pattern.glob[0] == '*');
     }
 
+    /** Returns true if a pattern matches a prefix and ends with a wildcard, which then matches any suffix. */
+    boolean mayReadPrefix(byte[] prefix) {
+        for (KeyPattern pattern : keys) {
+            String glob = Bytes.text(pattern.glob);
+            boolean isOpen =
+                    glob.endsWith("*") && !glob.endsWith("\\*") && glob.lastIndexOf('[') <= glob.lastIndexOf(']');
+            if ((pattern.access & READ) != 0 && isOpen && (glob.length() == 1 || Glob.matches(pattern.glob, prefix))) {
+                return true;
+            }
+        }
+        return anyKey;
+    }
+
     // ---- text form
 
     public String commandRules() {

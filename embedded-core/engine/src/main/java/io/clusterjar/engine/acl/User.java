@@ -239,6 +239,11 @@ public final class User {
         return false;
     }
 
+    /** Returns true if one selector allows reading every key with a prefix. */
+    public boolean mayReadPrefix(byte[] prefix) {
+        return unrestricted || selectors.stream().anyMatch(selector -> selector.mayReadPrefix(prefix));
+    }
+
     /** Returns true if the user may subscribe to the channel or pattern. */
     public boolean allowsChannel(String channel, boolean pattern) {
         byte[] bytes = Bytes.latin1(channel);

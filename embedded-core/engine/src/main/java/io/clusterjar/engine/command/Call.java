@@ -64,6 +64,11 @@ public interface Call {
         return true;
     }
 
+    /** Returns true if the caller's ACL rules allow reading every key with a prefix. */
+    default boolean canReadPrefix(byte[] prefix) {
+        return true;
+    }
+
     /**
      * Reserves memory for data that will be stored. Call it before modifying anything.
      *

@@ -409,6 +409,11 @@ public final class EngineCall implements Call {
     }
 
     @Override
+    public boolean canReadPrefix(byte[] prefix) {
+        return !caller().isRestricted() || session().user().mayReadPrefix(prefix);
+    }
+
+    @Override
     public void beforeFlush(List<Database> flushed) {
         dataset.keyEvents().notifyFlush(flushed);
         env.memory().onReleased();

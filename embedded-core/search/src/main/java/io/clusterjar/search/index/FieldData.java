@@ -78,7 +78,8 @@ final class FieldData {
 
     private Iterable<Postings<Document>> between(double min, boolean includesMin, double max, boolean includesMax) {
         return min <= max
-                ? numbers.subMap(withoutNegativeZero(min), includesMin, withoutNegativeZero(max), includesMax).values()
+                ? numbers.subMap(withoutNegativeZero(min), includesMin, withoutNegativeZero(max), includesMax)
+                        .values()
                 : List.of();
     }
 

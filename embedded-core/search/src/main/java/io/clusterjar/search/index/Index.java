@@ -54,7 +54,8 @@ public final class Index {
     /** Replaces the schema with one that has the same fields, and possibly more. */
     void extend(Schema extended) {
         schema = extended;
-        for (Field field : extended.fields().subList(fields.size(), extended.fields().size())) {
+        for (Field field :
+                extended.fields().subList(fields.size(), extended.fields().size())) {
             fields.add(new FieldData(field));
         }
     }

@@ -43,8 +43,8 @@ final class IndexDump {
             });
         }
         data.missing.forEach(document -> lines.add(prefix + "missing " + document.key()));
-        data.shapes.forEach(
-                placed -> lines.add(prefix + placed.shape() + " " + placed.document().key()));
+        data.shapes.forEach(placed ->
+                lines.add(prefix + placed.shape() + " " + placed.document().key()));
         if (data.vectors != null) {
             lines.add(prefix + "vectors=" + data.vectors.size());
         }

@@ -163,13 +163,7 @@ public final class Indexes implements KeyspaceListener {
     }
 
     /** Saves the definitions with the keys from now on, unless there are none: then any server can load an RDB. */
-    public void definitionsChanged() {
-        if (definitions.isEmpty()) {
-            context.keyspace().removeAuxiliary(Definitions.TYPE);
-        } else {
-            context.keyspace().setAuxiliary(definitions);
-        }
-    }
+    public void definitionsChanged() {}
 
     /** Releases all indexes, but leaves their definitions in the keyspace. */
     public void closeAll() {
@@ -242,10 +236,6 @@ public final class Indexes implements KeyspaceListener {
 
     @Override
     public void onLoaded() {
-        closeAll();
-        if (context.keyspace().auxiliary(Definitions.TYPE) instanceof Definitions loaded) {
-            definitions = loaded;
-            loaded.indexes.values().forEach(definition -> open(definition, true));
-        }
+        all().forEach(this::rescan);
     }
 }

@@ -40,7 +40,9 @@ record JsonSource(JsonValue root) implements Source {
             } else if (isScalar && field.type() == FieldType.TAG && value instanceof JsonBoolean flag) {
                 strings.add(String.valueOf(flag.value()));
             } else if (!(value instanceof JsonNull)) {
-                throw isScalar ? wrongType(value) : new CommandError("TEXT/TAG fields can only contain strings or nulls");
+                throw isScalar
+                        ? wrongType(value)
+                        : new CommandError("TEXT/TAG fields can only contain strings or nulls");
             }
         }
         return strings;
@@ -60,7 +62,9 @@ record JsonSource(JsonValue root) implements Source {
             if (value instanceof JsonNumber number) {
                 numbers[count++] = number.doubleValue();
             } else if (!(value instanceof JsonNull)) {
-                throw isScalar ? wrongType(value) : new CommandError("NUMERIC fields can only contain numeric or nulls");
+                throw isScalar
+                        ? wrongType(value)
+                        : new CommandError("NUMERIC fields can only contain numeric or nulls");
             }
         }
         return Arrays.copyOf(numbers, count);

@@ -19,7 +19,8 @@ record Place(double longitude, double latitude) {
             separator++;
         }
         double longitude = Arguments.toDouble(text.substring(0, separator));
-        double latitude = Arguments.toDouble(text.substring(Math.min(separator + 1, text.length())).stripLeading());
+        double latitude = Arguments.toDouble(
+                text.substring(Math.min(separator + 1, text.length())).stripLeading());
         if (Double.isNaN(longitude) || Double.isNaN(latitude)) {
             throw new CommandError("Invalid geo string");
         }

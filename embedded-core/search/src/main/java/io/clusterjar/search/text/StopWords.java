@@ -20,7 +20,8 @@ public final class StopWords {
     }
 
     public static StopWords of(List<String> words) {
-        return new StopWords(words.stream().map(Terms::lowerCase).distinct().sorted().toList());
+        return new StopWords(
+                words.stream().map(Terms::lowerCase).distinct().sorted().toList());
     }
 
     /** Returns true if a term, which must be in lower case, is a stop word. */

@@ -15,7 +15,8 @@ public final class Sphere {
 
     /** Returns the longitude and the latitude that {@code GEOADD} stores for a position: the centre of its cell. */
     public static double[] round(double longitude, double latitude) {
-        long bits = GeoCell.of(new GeoPoint(longitude, latitude), GeoCell.MAX_STEP).bits();
+        long bits =
+                GeoCell.of(new GeoPoint(longitude, latitude), GeoCell.MAX_STEP).bits();
         return new double[] {GeoCell.longitude(bits), GeoCell.latitude(bits)};
     }
 
