@@ -98,6 +98,12 @@ public final class KeyEntry {
         return keys().type(position);
     }
 
+    /** Returns the name that {@code TYPE} replies with. Only a module's value is loaded for it. */
+    public String typeName() {
+        ValueType type = type();
+        return type == ValueType.MODULE ? value().typeName() : type.label();
+    }
+
     /** Returns true if the value is stored off-heap only. */
     public boolean isOffHeap() {
         return keys().isOffHeap(position);

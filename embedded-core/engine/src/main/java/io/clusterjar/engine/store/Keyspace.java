@@ -2,6 +2,7 @@ package io.clusterjar.engine.store;
 
 import io.clusterjar.engine.port.memory.Memory;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ public final class Keyspace {
     private final Database[] databases;
     private final List<KeyTable> pendingInline;
     private @Nullable KeyspaceSnapshot snapshot;
+    /** The auxiliary data of modules, ordered by type name. The list is immutable. */
+    private List<ModuleValue> auxiliary = List.of();
     /** Heap budget for values that can be offloaded. */
     private long heapBytes = Long.MAX_VALUE;
 
@@ -127,6 +130,42 @@ public final class Keyspace {
         }
     }
 
+    /**
+     * Returns the auxiliary data of this type, or null. It is a module's state outside the keys, such as index
+     * definitions. It is saved, copied and replaced together with the keys, but a flush command does not remove it.
+     */
+    public @Nullable ModuleValue auxiliary(ModuleType type) {
+        for (ModuleValue value : auxiliary) {
+            if (value.moduleType() == type) {
+                return value;
+            }
+        }
+        return null;
+    }
+
+    /** Returns all auxiliary data, ordered by type name. */
+    public List<ModuleValue> auxiliary() {
+        return auxiliary;
+    }
+
+    /** Adds or replaces the auxiliary data of the value's type. The module may modify the value in place. */
+    public void setAuxiliary(ModuleValue value) {
+        if (!value.moduleType().isAuxiliary()) {
+            throw new IllegalArgumentException("type=" + value.typeName() + " must be a type of auxiliary data");
+        }
+        removeAuxiliary(value.moduleType());
+        List<ModuleValue> changed = new ArrayList<>(auxiliary);
+        changed.add(value);
+        changed.sort(Comparator.comparing(ModuleValue::typeName));
+        auxiliary = List.copyOf(changed);
+    }
+
+    /** Removes auxiliary data, so that a node without the module can load the snapshots. */
+    public void removeAuxiliary(ModuleType type) {
+        auxiliary =
+                auxiliary.stream().filter(value -> value.moduleType() != type).toList();
+    }
+
     public int count() {
         return databases.length;
     }
@@ -190,6 +229,8 @@ public final class Keyspace {
         for (int i = 0; i < databases.length; i++) {
             databases[i].replaceWith(other.databases[i]);
         }
+        auxiliary = other.auxiliary;
+        other.auxiliary = List.of();
     }
 
     /** Returns a deep copy, for use with {@link #swapWith}. */
@@ -197,6 +238,9 @@ public final class Keyspace {
         Keyspace copy = emptyCopy();
         for (int i = 0; i < databases.length; i++) {
             databases[i].copyTo(copy.databases[i]);
+        }
+        for (ModuleValue value : auxiliary) {
+            copy.setAuxiliary(value.copy());
         }
         inlineValues();
         return copy;
@@ -207,9 +251,14 @@ public final class Keyspace {
         for (int i = 0; i < databases.length; i++) {
             databases[i].swapKeys(copy.databases[i]);
         }
+        List<ModuleValue> own = auxiliary;
+        auxiliary = copy.auxiliary;
+        copy.auxiliary = own;
     }
 
+    /** Removes all keys and all auxiliary data. */
     public void clear() {
+        auxiliary = List.of();
         for (Database database : databases) {
             database.clear();
         }

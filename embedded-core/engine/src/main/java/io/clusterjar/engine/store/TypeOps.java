@@ -18,7 +18,7 @@ import io.clusterjar.engine.profile.RdbDialect;
  */
 public interface TypeOps<V extends Value> {
     /** Returns the operations for a value's type. */
-    @SuppressWarnings("unchecked") // each ValueType belongs to exactly one final class
+    @SuppressWarnings("unchecked") // each ValueType belongs to exactly one class
     static <V extends Value> TypeOps<V> of(V value) {
         return (TypeOps<V>)
                 switch (value.type()) {
@@ -29,6 +29,7 @@ public interface TypeOps<V extends Value> {
                     case HASH -> HashOps.INSTANCE;
                     case STREAM -> StreamOps.INSTANCE;
                     case ARRAY -> ArrayOps.INSTANCE;
+                    case MODULE -> ModuleOps.INSTANCE;
                 };
     }
 

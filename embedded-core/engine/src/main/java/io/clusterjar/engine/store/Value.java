@@ -7,11 +7,16 @@ import org.jspecify.annotations.Nullable;
  * the node's thread only. {@link TypeOps} has the other operations of each type, and the steps to add one.
  */
 public abstract sealed class Value
-        permits StringValue, ListValue, SetValue, HashValue, SortedSetValue, StreamValue, ArrayValue {
+        permits StringValue, ListValue, SetValue, HashValue, SortedSetValue, StreamValue, ArrayValue, ModuleValue {
     /** The entry that this value is a view of, or null for an independent object. */
     private @Nullable KeyEntry owner;
 
     public abstract ValueType type();
+
+    /** Returns the name that {@code TYPE} replies with. */
+    public String typeName() {
+        return type().label();
+    }
 
     /** Returns the encoding as {@code OBJECT ENCODING} reports it. */
     public abstract String encoding();

@@ -8,7 +8,9 @@ public enum ValueType {
     ZSET("zset"),
     HASH("hash"),
     STREAM("stream"),
-    ARRAY("array");
+    ARRAY("array"),
+    /** Any {@link ModuleType}. */
+    MODULE("module");
 
     private final String label;
 
@@ -16,7 +18,7 @@ public enum ValueType {
         this.label = label;
     }
 
-    /** Returns the name that {@code TYPE} replies with. */
+    /** Returns the name that {@code TYPE} replies with, unless the type is {@link #MODULE}. */
     public String label() {
         return label;
     }

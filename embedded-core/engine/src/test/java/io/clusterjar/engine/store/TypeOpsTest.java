@@ -3,7 +3,9 @@ package io.clusterjar.engine.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.persistence.rdb.DumpPayload;
+import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;
@@ -14,6 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs every type's operations in each encoding. A new type does not compile until {@link #samples} covers it. */
 class TypeOpsTest {
     private static final EncodingLimits LIMITS = EncodingLimits.DEFAULT;
+    private static final RdbCompatibility READER =
+            new RdbCompatibility(ServerProfile.REDIS_8_8, false, true, new ModuleTypes(List.of(SampleValue.TYPE)));
     private static final int LARGE = 1000;
 
     private static List<Value> samples(ValueType type) {
@@ -25,6 +29,7 @@ class TypeOpsTest {
             case HASH -> List.of(hash(2), hash(LARGE));
             case STREAM -> List.of(stream(0), stream(LARGE));
             case ARRAY -> List.of(array(2), array(LARGE));
+            case MODULE -> List.of(new SampleValue(2), new SampleValue(LARGE));
         };
     }
 
@@ -37,7 +42,8 @@ class TypeOpsTest {
                 if (type == ValueType.ARRAY && !dialect.hasArrays()) {
                     continue;
                 }
-                Value read = Objects.requireNonNull(DumpPayload.decode(DumpPayload.encode(dialect, value), LIMITS));
+                Value read = Objects.requireNonNull(
+                        DumpPayload.decode(READER, DumpPayload.encode(dialect, value), LIMITS, bytes -> {}));
                 assertThat(digest(read))
                         .as("%s in %s", value.encoding(), dialect)
                         .isEqualTo(digest(value));

@@ -57,7 +57,7 @@ final class KeyCommands {
 
     static CallOutcome type(Call call) {
         KeyEntry entry = readNoTouch(call, 1);
-        return call.reply().status(entry == null ? "none" : entry.type().label());
+        return call.reply().status(entry == null ? "none" : entry.typeName());
     }
 
     /** Looks up a key and counts the hit or miss, but preserves its access time ({@code LOOKUP_NOTOUCH}). */

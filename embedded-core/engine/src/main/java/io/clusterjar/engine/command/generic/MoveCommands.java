@@ -10,8 +10,8 @@ import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.store.Value;
-import io.clusterjar.engine.store.ValueType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ final class MoveCommands {
         }
         Database db = call.db();
         KeyEntry replaced = call.writeEntry(2);
-        ValueType replacedType = replaced == null ? null : replaced.type();
+        String replacedType = replaced == null ? null : replaced.typeName();
         if (replaced != null) {
             if (onlyIfNew) {
                 return call.reply().integer(0);
@@ -97,10 +97,13 @@ final class MoveCommands {
             return call.reply().integer(0);
         }
         KeyEntry replaced = call.writeEntry(target, key);
-        ValueType replacedType = replaced == null ? null : replaced.type();
+        String replacedType = replaced == null ? null : replaced.typeName();
         boolean replaces = replaced != null;
         if (replaces && !replace) {
             return call.reply().integer(0);
+        }
+        if (entry.value() instanceof ModuleValue module && !module.moduleType().isCopyable()) {
+            throw new CommandError("ERR not supported for this module key");
         }
         call.reserveMemory(entry.value().memoryBytes());
         if (replaces) {
@@ -113,10 +116,10 @@ final class MoveCommands {
         return call.reply().integer(1);
     }
 
-    private static void notifyReplaced(Call call, Database db, byte[] key, @Nullable ValueType oldType, Value value) {
+    private static void notifyReplaced(Call call, Database db, byte[] key, @Nullable String oldType, Value value) {
         if (oldType != null) {
             call.notify(db, key, KeyEvent.OVERWRITTEN, "overwritten");
-            if (oldType != value.type()) {
+            if (!oldType.equals(value.typeName())) {
                 call.notify(db, key, KeyEvent.TYPE_CHANGED, "type_changed");
             }
         }

@@ -1,7 +1,9 @@
 package io.clusterjar.engine.persistence.aof;
 
+import io.clusterjar.engine.persistence.rdb.DumpPayload;
 import io.clusterjar.engine.persistence.rdb.KeyspaceWriter;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
+import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.store.CommandSink;
 import io.clusterjar.engine.store.KeyEntry;
@@ -84,6 +86,12 @@ final class AofCommandWriter implements KeyspaceWriter, CommandSink {
             flushBatch();
         }
         return true;
+    }
+
+    @Override
+    public void restore(byte[] target, Value value) {
+        // A module value is the same in all dialects, and every server version reads this one.
+        command("RESTORE", target, 0, DumpPayload.encode(RdbDialect.REDIS_7_2, value));
     }
 
     private void flushBatch() {

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.profile.PersistenceFeature;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
@@ -74,7 +75,7 @@ public final class DumpPayload {
     /** Decodes a verified payload in the dialect of its footer, without a memory limit. */
     public static @Nullable Value decode(byte[] payload, EncodingLimits limits) {
         int version = payload.length < FOOTER_BYTES ? 0 : version(payload);
-        return decode(RdbDialect.ofVersion(version), payload, limits, bytes -> {});
+        return decode(RdbDialect.ofVersion(version), ModuleTypes.NONE, payload, limits, bytes -> {});
     }
 
     /**
@@ -86,13 +87,14 @@ public final class DumpPayload {
      */
     public static @Nullable Value decode(
             RdbCompatibility reader, byte[] payload, EncodingLimits limits, LongConsumer claim) {
-        return decode(reader.valueDialect(version(payload)), payload, limits, claim);
+        return decode(reader.valueDialect(version(payload)), reader.moduleTypes(), payload, limits, claim);
     }
 
     private static @Nullable Value decode(
-            RdbDialect dialect, byte[] payload, EncodingLimits limits, LongConsumer claim) {
+            RdbDialect dialect, ModuleTypes moduleTypes, byte[] payload, EncodingLimits limits, LongConsumer claim) {
         RdbInput in = new RdbInput(payload, payload.length - FOOTER_BYTES, claim);
         in.dialect(dialect);
+        in.moduleTypes(moduleTypes);
         return RdbValueReader.read(in, in.raw(), limits);
     }
 }

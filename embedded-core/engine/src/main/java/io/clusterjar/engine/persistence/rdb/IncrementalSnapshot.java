@@ -55,14 +55,18 @@ public final class IncrementalSnapshot implements KeyspaceSnapshot.Visitor {
             Memory memory,
             RdbSink sink,
             RdbDialect dialect) {
-        this(keyspace, writeHeader(functions, info, new RdbWriter(sink, dialect, config, memory, info.createdMs())));
+        this(
+                keyspace,
+                writeHeader(keyspace, functions, info, new RdbWriter(sink, dialect, config, memory, info.createdMs())));
     }
 
-    private static KeyspaceWriter writeHeader(Collection<byte[]> functions, RdbInfo info, RdbWriter writer) {
+    private static KeyspaceWriter writeHeader(
+            Keyspace keyspace, Collection<byte[]> functions, RdbInfo info, RdbWriter writer) {
         writer.begin(info.auxiliary());
         for (byte[] source : functions) {
             writer.function(source);
         }
+        keyspace.auxiliary().forEach(writer::moduleAuxiliary);
         return writer;
     }
 

@@ -5,6 +5,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.PersistenceFeature;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.store.ModuleTypes;
 
 /**
  * The RDB versions that a node accepts, and the dialect in which it reads their values. The versions up to 11 are common
@@ -12,10 +13,12 @@ import io.clusterjar.engine.profile.ServerProfile;
  *
  * @param relaxed true if {@code rdb-version-check} is {@code relaxed}
  * @param imports true if the data may come from outside the deployment, and not from a node of another version in it
+ * @param moduleTypes the types of the loaded modules
  */
-public record RdbCompatibility(ServerProfile profile, boolean relaxed, boolean imports) {
+public record RdbCompatibility(ServerProfile profile, boolean relaxed, boolean imports, ModuleTypes moduleTypes) {
     /** The rules of a Redis 7.2 node. */
-    public static final RdbCompatibility DEFAULT = new RdbCompatibility(ServerProfile.REDIS_7_2, false, true);
+    public static final RdbCompatibility DEFAULT =
+            new RdbCompatibility(ServerProfile.REDIS_7_2, false, true, ModuleTypes.NONE);
 
     private static final int LAST_COMMON_VERSION = 11;
     private static final int FIRST_VALKEY_VERSION = 80;
@@ -27,7 +30,10 @@ public record RdbCompatibility(ServerProfile profile, boolean relaxed, boolean i
 
     public static RdbCompatibility of(ServerConfig config, boolean imports) {
         return new RdbCompatibility(
-                config.profile(), config.text(ConfigKey.RDB_VERSION_CHECK).equals("relaxed"), imports);
+                config.profile(),
+                config.text(ConfigKey.RDB_VERSION_CHECK).equals("relaxed"),
+                imports,
+                ModuleTypes.of(config));
     }
 
     /** Returns true if a file that starts with these bytes is read. */

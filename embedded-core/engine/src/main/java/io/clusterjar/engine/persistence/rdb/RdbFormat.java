@@ -29,12 +29,5 @@ final class RdbFormat {
     static final int ENCODED_INT32 = 2;
     static final int ENCODED_LZF = 3;
 
-    static final int MODULE_OPCODE_EOF = 0;
-    static final int MODULE_OPCODE_SINT = 1;
-    static final int MODULE_OPCODE_UINT = 2;
-    static final int MODULE_OPCODE_FLOAT = 3;
-    static final int MODULE_OPCODE_DOUBLE = 4;
-    static final int MODULE_OPCODE_STRING = 5;
-
     private RdbFormat() {}
 }

@@ -3,6 +3,7 @@ package io.clusterjar.engine.persistence.rdb;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.Numbers;
@@ -33,6 +34,7 @@ public final class RdbInput {
     private int checksummed; // bytes of the buffer that are in the checksum
     private long crc;
     private RdbDialect dialect = RdbDialect.REDIS_7_2;
+    private ModuleTypes moduleTypes = ModuleTypes.NONE;
 
     /**
      * Reads a source, which must be at its start.
@@ -62,6 +64,24 @@ public final class RdbInput {
 
     public void dialect(RdbDialect newDialect) {
         dialect = newDialect;
+    }
+
+    /** Returns the module types that can be read. */
+    ModuleTypes moduleTypes() {
+        return moduleTypes;
+    }
+
+    public void moduleTypes(ModuleTypes types) {
+        moduleTypes = types;
+    }
+
+    /** Throws unless there is enough memory for an allocation. */
+    void claim(long bytes) {
+        claim.accept(bytes);
+    }
+
+    CorruptRdbException missingModule(String data, String typeName) {
+        return corrupt("modules are not supported: value of type 7 (" + typeName + ")");
     }
 
     /** Returns the source offset of the next byte. */

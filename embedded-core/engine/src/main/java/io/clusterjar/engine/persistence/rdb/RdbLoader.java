@@ -9,6 +9,7 @@ import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.LfuCounter;
 import io.clusterjar.engine.store.LibraryHeader;
+import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.NodeLog;
@@ -86,6 +87,11 @@ public final class RdbLoader implements RdbVisitor {
         } catch (IllegalArgumentException e) {
             throw new RdbRejectedException(String.valueOf(e.getMessage()));
         }
+    }
+
+    @Override
+    public void moduleAuxiliary(ModuleValue value) {
+        keyspace.setAuxiliary(value);
     }
 
     @Override

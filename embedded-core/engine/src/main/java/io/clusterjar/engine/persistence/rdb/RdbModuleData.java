@@ -1,35 +1,64 @@
 package io.clusterjar.engine.persistence.rdb;
 
-/** Skips the data that modules store in an RDB outside the values, because no module can be loaded. */
-final class RdbModuleData {
-    /** A name has six bits per character. */
-    private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+import io.clusterjar.engine.store.ModuleInput;
+import io.clusterjar.engine.store.ModuleOps;
+import io.clusterjar.engine.store.ModuleType;
+import io.clusterjar.engine.store.ModuleValue;
 
-    private static final int TYPE_NAME_CHARS = 9;
+/** Reads or skips the tagged fields that modules store in an RDB: values, auxiliary data and key metadata. */
+final class RdbModuleData implements ModuleInput {
     private static final int CLASS_BYTES = 4;
     private static final int MAX_CLASSES = 7;
+    /** A tag and one byte. */
+    private static final int MIN_FIELD_BYTES = 2;
 
-    private RdbModuleData() {}
+    /** The position of auxiliary data in the file. */
+    private static final int BEFORE_KEYS = 1;
 
-    /** Reads the ID of a module's type, and returns its name, such as {@code ReJSON-RL}. */
-    static String readName(RdbInput in) {
-        long id = in.length();
-        StringBuilder name = new StringBuilder();
-        for (int i = 1; i <= TYPE_NAME_CHARS; i++) {
-            name.append(ALPHABET.charAt((int) (id >>> (Long.SIZE - 6 * i)) & 63));
-        }
-        return name.toString();
+    private final RdbInput in;
+    private final ModuleType type;
+
+    private RdbModuleData(RdbInput in, ModuleType type) {
+        this.in = in;
+        this.type = type;
     }
 
-    /** Skips a record of auxiliary data, and returns the name of its type. */
-    static String skipAuxiliary(RdbInput in) {
-        String name = readName(in);
-        if (in.length() != RdbFormat.MODULE_OPCODE_UINT) {
+    /** Reads the value of a key, starting at the ID of its type. */
+    static ModuleValue readValue(RdbInput in) {
+        long id = in.length();
+        ModuleType type = in.moduleTypes().find(ModuleType.nameOf(id));
+        if (type == null) {
+            throw in.missingModule("a value", ModuleType.nameOf(id));
+        }
+        if (type.isAuxiliary()) {
+            throw in.corrupt("a key has a value of the auxiliary type " + type);
+        }
+        return readFields(in, type, id);
+    }
+
+    /** Writes a record of auxiliary data, without its opcode. */
+    static void writeAuxiliary(ModuleValue value, RdbOutput out) {
+        out.length(value.moduleType().id());
+        out.length(ModuleOps.TAG_UNSIGNED);
+        out.length(BEFORE_KEYS);
+        ModuleOps.writeFields(value, out);
+    }
+
+    /** Reads the ID of a record of auxiliary data, and the field that places it before or after the keys. */
+    static long readAuxiliaryHeader(RdbInput in) {
+        long id = in.length();
+        if (in.length() != ModuleOps.TAG_UNSIGNED) {
             throw in.corrupt("module auxiliary data has an invalid 'when' opcode");
         }
         in.length();
-        skipFields(in);
-        return name;
+        return id;
+    }
+
+    static ModuleValue readFields(RdbInput in, ModuleType type, long id) {
+        RdbModuleData fields = new RdbModuleData(in, type);
+        ModuleValue value = type.load(fields, ModuleType.encodingVersionOf(id));
+        fields.expect(ModuleOps.TAG_END, "the end of the value");
+        return value;
     }
 
     /** Skips the metadata that modules have attached to the next key. */
@@ -44,15 +73,65 @@ final class RdbModuleData {
         }
     }
 
-    private static void skipFields(RdbInput in) {
-        for (long opcode = in.length(); opcode != RdbFormat.MODULE_OPCODE_EOF; opcode = in.length()) {
-            switch ((int) Math.max(Math.min(opcode, 99), -1)) {
-                case RdbFormat.MODULE_OPCODE_SINT, RdbFormat.MODULE_OPCODE_UINT -> in.length();
-                case RdbFormat.MODULE_OPCODE_FLOAT -> in.skip(4);
-                case RdbFormat.MODULE_OPCODE_DOUBLE -> in.skip(8);
-                case RdbFormat.MODULE_OPCODE_STRING -> in.string();
+    static void skipFields(RdbInput in) {
+        for (long tag = in.length(); tag != ModuleOps.TAG_END; tag = in.length()) {
+            switch ((int) Math.max(Math.min(tag, 99), -1)) {
+                case ModuleOps.TAG_SIGNED, ModuleOps.TAG_UNSIGNED -> in.length();
+                case ModuleOps.TAG_FLOAT -> in.skip(Float.BYTES);
+                case ModuleOps.TAG_DOUBLE -> in.skip(Double.BYTES);
+                case ModuleOps.TAG_STRING -> in.string();
                 default -> throw in.corrupt("unknown module data opcode");
             }
         }
+    }
+
+    private void expect(int tag, String field) {
+        long found = in.length();
+        if (found != tag && !(tag == ModuleOps.TAG_UNSIGNED && found == ModuleOps.TAG_SIGNED)) {
+            throw corrupt("expected " + field + ", found the tag " + Long.toUnsignedString(found));
+        }
+    }
+
+    @Override
+    public long unsigned() {
+        expect(ModuleOps.TAG_UNSIGNED, "an integer");
+        return in.length();
+    }
+
+    @Override
+    public int count() {
+        long count = unsigned();
+        if (count > Integer.MAX_VALUE || in.clampCount(count, MIN_FIELD_BYTES) != count) {
+            throw corrupt("count " + Long.toUnsignedString(count) + " exceeds the remaining input");
+        }
+        return (int) count;
+    }
+
+    @Override
+    public float float32() {
+        expect(ModuleOps.TAG_FLOAT, "a float");
+        return Float.intBitsToFloat(in.intLe());
+    }
+
+    @Override
+    public double float64() {
+        expect(ModuleOps.TAG_DOUBLE, "a double");
+        return in.doubleLe();
+    }
+
+    @Override
+    public byte[] string() {
+        expect(ModuleOps.TAG_STRING, "a string");
+        return in.string();
+    }
+
+    @Override
+    public void reserveMemory(long bytes) {
+        in.claim(bytes);
+    }
+
+    @Override
+    public CorruptRdbException corrupt(String reason) {
+        return in.corrupt("invalid data of the module type " + type + ": " + reason);
     }
 }

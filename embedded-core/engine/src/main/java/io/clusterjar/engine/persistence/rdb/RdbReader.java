@@ -8,6 +8,7 @@ import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
@@ -127,6 +128,7 @@ public final class RdbReader {
                     new CorruptRdbException("Can't handle RDB format version " + read.digits(), read.versionOffset()));
         }
         in.dialect(visitor.compatibility().valueDialect(read.version()));
+        in.moduleTypes(visitor.compatibility().moduleTypes());
         return read;
     }
 
@@ -190,8 +192,7 @@ public final class RdbReader {
             case RdbFormat.OPCODE_FUNCTION2 -> readFunction();
             case RdbFormat.OPCODE_FUNCTION_PRE_GA ->
                 throw unsupported("function format of a Redis 7.0 release candidate");
-            case RdbFormat.OPCODE_MODULE_AUX ->
-                skip("the auxiliary data of the module type " + RdbModuleData.skipAuxiliary(in));
+            case RdbFormat.OPCODE_MODULE_AUX -> readModuleAuxiliary();
             case RdbFormat.OPCODE_SLOT_INFO -> { // hints only: slot, key count and TTL count
                 in.length();
                 in.length();
@@ -208,6 +209,18 @@ public final class RdbReader {
                     readEntry(read, opcode);
                 }
             }
+        }
+    }
+
+    private void readModuleAuxiliary() {
+        long id = RdbModuleData.readAuxiliaryHeader(in);
+        String name = ModuleType.nameOf(id);
+        ModuleType type = in.moduleTypes().find(name);
+        if (type != null && type.isAuxiliary()) {
+            visitor.moduleAuxiliary(RdbModuleData.readFields(in, type, id));
+        } else {
+            RdbModuleData.skipFields(in);
+            skip("the auxiliary data of the module type " + name);
         }
     }
 

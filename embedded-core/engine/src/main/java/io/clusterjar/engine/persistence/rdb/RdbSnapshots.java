@@ -31,6 +31,7 @@ public final class RdbSnapshots {
         RdbWriter writer = new RdbWriter(sink, config.profile().rdbDialect(), config, memory, info.createdMs());
         writer.begin(info.auxiliary());
         functions.forEach(writer::function);
+        keyspace.auxiliary().forEach(writer::moduleAuxiliary);
         write(keyspace, writer);
         return writer.lengthBytes();
     }

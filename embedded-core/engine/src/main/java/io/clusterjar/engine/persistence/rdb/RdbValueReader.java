@@ -7,6 +7,7 @@ import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.Intset;
 import io.clusterjar.engine.store.ListValue;
 import io.clusterjar.engine.store.Listpack;
+import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.SetValue;
 import io.clusterjar.engine.store.SortedSetValue;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads values of every type and encoding, except module types. */
+/** Reads values of every type and encoding. */
 public final class RdbValueReader {
     /** Up to this many entries, pairwise comparison finds duplicates faster than a hash set. */
     private static final int LINEAR_SEARCH_MAX = 16;
@@ -76,9 +77,10 @@ public final class RdbValueReader {
                     RdbType.HASH_LISTPACK_EX_PRE_GA,
                     RdbType.HASH_LISTPACK_EX -> hashWithTtls(type);
             case RdbType.ARRAY -> RdbArrayReader.read(in);
-            case RdbType.MODULE_PRE_GA, RdbType.MODULE_2 ->
-                throw in.corrupt(
-                        "modules are not supported: value of type " + type + " (" + RdbModuleData.readName(in) + ")");
+            case RdbType.MODULE_2 -> RdbModuleData.readValue(in);
+            case RdbType.MODULE_PRE_GA ->
+                throw in.corrupt("modules are not supported: value of type " + type + " ("
+                        + ModuleType.nameOf(in.length()) + ")");
             default -> throw in.corrupt(unknown(type));
         };
     }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.store.Value;
 
 /** Receives the content of an RDB in file order. */
@@ -30,6 +31,9 @@ public interface RdbVisitor {
 
     /** Receives the source of a function library, including its shebang line. */
     default void function(byte[] source) {}
+
+    /** Receives the auxiliary data of a loaded module, and takes ownership of it. */
+    default void moduleAuxiliary(ModuleValue value) {}
 
     /** Starts a database. Both counts are hints. */
     default void database(int index, long keys, long expires) {}

@@ -8,6 +8,7 @@ import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.LfuCounter;
+import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.store.TypeOps;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
@@ -71,6 +72,12 @@ public final class RdbWriter implements KeyspaceWriter {
     public void function(byte[] source) {
         out.raw(RdbFormat.OPCODE_FUNCTION2);
         out.string(source);
+    }
+
+    /** Writes the auxiliary data of a module. It must precede the keys. */
+    public void moduleAuxiliary(ModuleValue value) {
+        out.raw(RdbFormat.OPCODE_MODULE_AUX);
+        RdbModuleData.writeAuxiliary(value, out);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.store.ModuleTypes;
 import java.util.Comparator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -48,7 +49,7 @@ public final class VersionAdvice {
     private static boolean reads(ServerProfile profile, RdbHeader header, int type) {
         RdbDialect dialect = profile.rdbDialect();
         return dialect.hasValkeyMagic() == header.valkey()
-                && new RdbCompatibility(profile, false, false).acceptsFile(header)
+                && new RdbCompatibility(profile, false, false, ModuleTypes.NONE).acceptsFile(header)
                 && (RdbValueReader.hasType(dialect, type)
                         || (type == RdbFormat.OPCODE_KEY_META && dialect.hasKeyMetadata())
                         || (type == RdbFormat.OPCODE_SLOT_IMPORT && dialect.hasSlotImports()));

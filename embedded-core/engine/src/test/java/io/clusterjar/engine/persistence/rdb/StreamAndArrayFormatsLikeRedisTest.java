@@ -73,6 +73,11 @@ class StreamAndArrayFormatsLikeRedisTest {
             public boolean element(String command, byte[]... args) {
                 throw new AssertionError(command);
             }
+
+            @Override
+            public void restore(byte[] key, Value restored) {
+                throw new AssertionError("RESTORE");
+            }
         });
         assertThat(Bytes.hex(dump())).isEqualTo(encode(value));
     }

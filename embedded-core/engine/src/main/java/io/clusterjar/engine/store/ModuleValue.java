@@ -1,0 +1,70 @@
+package io.clusterjar.engine.store;
+
+/**
+ * A value of a {@link ModuleType}: the value of a key, or {@linkplain Keyspace#auxiliary auxiliary data}. The engine
+ * derives persistence, replication, copies and digests from {@link #save} and {@link ModuleType#load}. Override the
+ * other methods only where that is too slow or gives the wrong result.
+ *
+ * <p>Off-heap storage may replace the object with a loaded one between any two commands. A value must therefore refer
+ * to other keys by name, and no reference to it may outlive a command.
+ */
+public abstract non-sealed class ModuleValue extends Value {
+    protected ModuleValue() {}
+
+    public abstract ModuleType moduleType();
+
+    /** Writes the fields of the value in the encoding version of its type. */
+    public abstract void save(ModuleOutput out);
+
+    /** Writes the fields for {@code DEBUG DIGEST}. Equal values must write equal fields, whatever their history. */
+    public void digest(ModuleOutput out) {
+        save(out);
+    }
+
+    /**
+     * Writes the commands that recreate the value in an AOF without an RDB preamble. Auxiliary data has an empty key,
+     * and must override this method.
+     */
+    public void rewriteAof(byte[] key, CommandSink out) {
+        out.restore(key, this);
+    }
+
+    /** Returns an independent copy. The engine also copies values that {@code COPY} refuses. */
+    @Override
+    public ModuleValue copy() {
+        ModuleFields fields = new ModuleFields();
+        save(fields);
+        return moduleType()
+                .load(fields.input(), ModuleType.encodingVersionOf(moduleType().id()));
+    }
+
+    /** Returns the size for {@code MEMORY USAGE}, {@code used_memory} and eviction, in constant time. */
+    public long memoryUsage() {
+        return memoryBytes();
+    }
+
+    /** Returns the number of allocations that Redis would free, which determines whether it frees the value lazily. */
+    public long freeEffort() {
+        return 1;
+    }
+
+    @Override
+    public final ValueType type() {
+        return ValueType.MODULE;
+    }
+
+    @Override
+    public final String typeName() {
+        return moduleType().name();
+    }
+
+    @Override
+    public final String encoding() {
+        return "raw";
+    }
+
+    @Override
+    final long redisBytes() {
+        return memoryUsage();
+    }
+}
