@@ -1,9 +1,9 @@
 package io.clusterjar.engine.persistence.rdb;
 
-import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.profile.PersistenceFeature;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import java.util.function.LongConsumer;
