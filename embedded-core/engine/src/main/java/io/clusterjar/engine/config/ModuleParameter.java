@@ -82,6 +82,11 @@ public final class ModuleParameter {
         return immutable;
     }
 
+    /** Returns true if only the default value is accepted. */
+    public boolean isFixed() {
+        return fixed;
+    }
+
     /** Returns the value as {@code CONFIG GET} shows it, or throws {@link InvalidConfigException}. */
     String normalize(String value) {
         String normal =

@@ -1,16 +1,158 @@
 package io.clusterjar.search.index;
 
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.store.CommandSink;
+import io.clusterjar.engine.store.ModuleInput;
+import io.clusterjar.engine.store.ModuleOutput;
+import io.clusterjar.engine.store.ModuleType;
+import io.clusterjar.engine.store.ModuleValue;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.words.Dictionaries;
 import io.clusterjar.search.words.Synonyms;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The schemas, synonyms, aliases and dictionaries of a node. */
-final class Definitions {
+/**
+ * What a node saves of Search: schemas, synonyms, aliases and dictionaries. Documents are indexed again after a load.
+ *
+ * <p>The encoding is the list of commands that recreate the definitions, so an RDB and an AOF hold the same. The type
+ * has a name of its own, because Redis would misread this encoding under {@code ft_index0}.
+ */
+public final class Definitions extends ModuleValue {
+    private static final int ENCODING_VERSION = 1;
+
+    public static final ModuleType TYPE = new ModuleType("cj-search", ENCODING_VERSION) {
+        @Override
+        public ModuleValue load(ModuleInput in, int encodingVersion) {
+            if (encodingVersion != ENCODING_VERSION) {
+                throw in.corrupt("the index definitions have the unknown encoding version " + encodingVersion);
+            }
+            return read(in);
+        }
+
+        @Override
+        public boolean isAuxiliary() {
+            return true;
+        }
+    };
+
+    private static final String CREATE = "FT._CREATEIFNX";
+    private static final String ALTER = "FT._ALTERIFNX";
+    private static final String SYNONYM = "FT.SYNUPDATE";
+    private static final String ALIAS = "FT.ALIASUPDATE";
+    private static final String WORD = "FT.DICTADD";
+    private static final String SKIP_SCAN = "SKIPINITIALSCAN";
+
+    /** A rough size of one index, alias or dictionary. */
+    private static final int ENTRY_BYTES = 512;
+
     record Definition(Schema schema, Synonyms synonyms) {}
 
     final SortedMap<String, Definition> indexes = new TreeMap<>();
+
+    /** From alias to index name. */
     final SortedMap<String, String> aliases = new TreeMap<>();
+
     final Dictionaries dictionaries = new Dictionaries();
+
+    Definitions() {}
+
+    boolean isEmpty() {
+        return indexes.isEmpty() && dictionaries.entries().isEmpty();
+    }
+
+    @Override
+    public ModuleType moduleType() {
+        return TYPE;
+    }
+
+    @Override
+    public long memoryBytes() {
+        return (long) ENTRY_BYTES
+                * (indexes.size() + aliases.size() + dictionaries.entries().size());
+    }
+
+    @Override
+    public void save(ModuleOutput out) {
+        List<List<String>> commands = commands();
+        out.unsigned(commands.size());
+        for (List<String> command : commands) {
+            out.unsigned(command.size());
+            command.forEach(argument -> out.string(Bytes.latin1(argument)));
+        }
+    }
+
+    @Override
+    public void rewriteAof(byte[] key, CommandSink out) {
+        for (List<String> command : commands()) {
+            out.command(command.stream().map(Bytes::latin1).toArray());
+        }
+    }
+
+    private List<List<String>> commands() {
+        List<List<String>> commands = new ArrayList<>();
+        indexes.forEach((name, index) -> {
+            List<List<String>> statements = index.schema().statements();
+            commands.add(join(List.of(CREATE, name), statements.get(0)));
+            for (List<String> fields : statements.subList(1, statements.size())) {
+                commands.add(join(List.of(ALTER, name, SKIP_SCAN, "SCHEMA", "ADD"), fields));
+            }
+            index.synonyms().entries().forEach((term, groups) -> {
+                groups.forEach(group -> commands.add(List.of(SYNONYM, name, group, SKIP_SCAN, term)));
+            });
+        });
+        aliases.forEach((alias, name) -> commands.add(List.of(ALIAS, alias, name)));
+        dictionaries.entries().forEach((name, words) -> commands.add(join(List.of(WORD, name), words)));
+        return commands;
+    }
+
+    private static List<String> join(List<String> head, Collection<String> tail) {
+        List<String> all = new ArrayList<>(head);
+        all.addAll(tail);
+        return all;
+    }
+
+    private static Definitions read(ModuleInput in) {
+        Definitions definitions = new Definitions();
+        for (int commands = in.count(); commands > 0; commands--) {
+            List<String> command = new ArrayList<>();
+            for (int arguments = in.count(); arguments > 0; arguments--) {
+                command.add(Bytes.text(in.string()));
+            }
+            try {
+                if (command.size() < 3 || !definitions.apply(command)) {
+                    throw in.corrupt("the index definitions hold an unknown or incomplete command");
+                }
+            } catch (CommandError e) {
+                throw in.corrupt("the definition of " + command.get(1) + " is invalid: " + e.text());
+            }
+        }
+        return definitions;
+    }
+
+    /** Applies one of {@link #commands()}, and returns false for any other. */
+    private boolean apply(List<String> command) {
+        String kind = command.get(0);
+        String name = command.get(1);
+        List<String> rest = command.subList(2, command.size());
+        Definition index = indexes.get(name);
+        if (kind.equals(CREATE)) {
+            indexes.put(name, new Definition(Schema.parse(name, rest), new Synonyms()));
+        } else if (kind.equals(ALTER) && index != null && rest.size() > 3) {
+            indexes.put(name, new Definition(index.schema().with(rest.subList(3, rest.size())), index.synonyms()));
+        } else if (kind.equals(SYNONYM) && index != null && rest.size() == 3) {
+            index.synonyms().add(rest.get(0), List.of(rest.get(2)));
+        } else if (kind.equals(ALIAS) && indexes.containsKey(rest.get(0))) {
+            aliases.put(name, rest.get(0));
+        } else if (kind.equals(WORD)) {
+            rest.forEach(word -> dictionaries.add(name, word));
+        } else {
+            return false;
+        }
+        return true;
+    }
 }

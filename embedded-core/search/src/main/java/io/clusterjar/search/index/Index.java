@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Used only on the node's thread.
  */
 public final class Index {
-    private static final int DIALECTS = 4;
+    public static final int DIALECTS = 4;
 
     private final Stemmers stemmers;
     private final Synonyms synonyms;

@@ -58,6 +58,11 @@ public final class Indexes implements KeyspaceListener {
         return indexers.values().stream().map(Indexer::index).toList();
     }
 
+    /** Returns true if an index has this name. Aliases do not count. */
+    public boolean hasIndex(String name) {
+        return indexers.containsKey(name);
+    }
+
     /** Returns the index with a name or an alias, or null. The name of an index hides an equal alias. */
     public @Nullable Index find(String name) {
         Indexer indexer = indexers.get(name);
@@ -74,7 +79,9 @@ public final class Indexes implements KeyspaceListener {
         if (index == null) {
             throw new CommandError(name + ": no such index");
         }
-        checkAccess(call, index.schema());
+        if (!canRead(call, index)) {
+            throw new CommandError("NOPERM User does not have the required permissions to query the index");
+        }
         index.countUse(call.nowMs());
         indexer(index).advanceTo(database(), call.nowMs());
         return index;
@@ -88,13 +95,9 @@ public final class Indexes implements KeyspaceListener {
         return require(call, name);
     }
 
-    /** Throws unless the caller may read all keys that an index covers. */
-    public static void checkAccess(Call call, Schema schema) {
-        for (String prefix : schema.prefixes()) {
-            if (!call.canReadPrefix(Bytes.latin1(prefix))) {
-                throw new CommandError("NOPERM User does not have the required permissions to query the index");
-            }
-        }
+    /** Returns true if the caller may read all keys that an index covers. */
+    public static boolean canRead(Call call, Index index) {
+        return index.schema().prefixes().stream().allMatch(prefix -> call.canReadPrefix(Bytes.latin1(prefix)));
     }
 
     /**
@@ -163,7 +166,13 @@ public final class Indexes implements KeyspaceListener {
     }
 
     /** Saves the definitions with the keys from now on, unless there are none: then any server can load an RDB. */
-    public void definitionsChanged() {}
+    public void definitionsChanged() {
+        if (definitions.isEmpty()) {
+            context.keyspace().removeAuxiliary(Definitions.TYPE);
+        } else {
+            context.keyspace().setAuxiliary(definitions);
+        }
+    }
 
     /** Releases all indexes, but leaves their definitions in the keyspace. */
     public void closeAll() {
@@ -236,6 +245,10 @@ public final class Indexes implements KeyspaceListener {
 
     @Override
     public void onLoaded() {
-        all().forEach(this::rescan);
+        closeAll();
+        if (context.keyspace().auxiliary(Definitions.TYPE) instanceof Definitions loaded) {
+            definitions = loaded;
+            loaded.indexes.values().forEach(definition -> open(definition, true));
+        }
     }
 }

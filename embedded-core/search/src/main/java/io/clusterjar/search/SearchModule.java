@@ -1,0 +1,100 @@
+package io.clusterjar.search;
+
+import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.config.ModuleParameter;
+import io.clusterjar.engine.module.KeyspaceListener;
+import io.clusterjar.engine.module.ModuleContext;
+import io.clusterjar.engine.module.ModuleInstance;
+import io.clusterjar.engine.module.ServerModule;
+import io.clusterjar.engine.store.ModuleType;
+import io.clusterjar.search.admin.AdminCommands;
+import io.clusterjar.search.admin.CursorCounts;
+import io.clusterjar.search.admin.InfoSections;
+import io.clusterjar.search.index.Definitions;
+import io.clusterjar.search.index.Indexes;
+import io.clusterjar.search.index.Parameter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** The service that adds Search to a node. It answers as version 8.0.2 of Redis' module. */
+public final class SearchModule implements ServerModule {
+    private static final int VERSION = 80_002;
+
+    /** Called by {@link java.util.ServiceLoader}. */
+    public SearchModule() {}
+
+    @Override
+    public String id() {
+        return "search";
+    }
+
+    @Override
+    public String name() {
+        return "search";
+    }
+
+    @Override
+    public int version() {
+        return VERSION;
+    }
+
+    @Override
+    public List<String> aclCategories() {
+        return List.of("search");
+    }
+
+    @Override
+    public List<ModuleParameter> parameters() {
+        return Arrays.stream(Parameter.values()).map(Parameter::definition).toList();
+    }
+
+    @Override
+    public List<String> commandFiles() {
+        return List.of("search.commands");
+    }
+
+    @Override
+    public List<ModuleType> types() {
+        return List.of(Definitions.TYPE);
+    }
+
+    @Override
+    public ModuleInstance start(ModuleContext context) {
+        return new Instance(context);
+    }
+
+    /** Search on one node. */
+    private static final class Instance implements ModuleInstance {
+        private final Indexes indexes;
+        private final CursorCounts cursors;
+        private final List<CommandGroup> commands = new ArrayList<>();
+
+        Instance(ModuleContext context) {
+            indexes = new Indexes(context);
+            cursors = index -> 0;
+            commands.add(new AdminCommands(indexes, cursors));
+        }
+
+        @Override
+        public List<CommandGroup> commands() {
+            return commands;
+        }
+
+        @Override
+        public KeyspaceListener listener() {
+            return indexes;
+        }
+
+        @Override
+        public Map<String, Map<String, String>> info() {
+            return InfoSections.of(indexes, cursors, VERSION);
+        }
+
+        @Override
+        public void close() {
+            indexes.closeAll();
+        }
+    }
+}
