@@ -66,8 +66,23 @@ final class FieldData {
     }
 
     int countRange(double min, boolean includesMin, double max, boolean includesMax, int limit) {
+        return count(between(min, includesMin, max, includesMax), limit);
+    }
+
+    int countNear(double latitude, double meters, int limit) {
+        return count(band(latitude, meters).values(), limit);
+    }
+
+    private NavigableMap<Place, Postings<Document>> band(double latitude, double meters) {
+        double degrees = meters / METERS_PER_DEGREE;
+        Place south = new Place(Double.NEGATIVE_INFINITY, latitude - degrees);
+        Place north = new Place(Double.POSITIVE_INFINITY, latitude + degrees);
+        return places.subMap(south, true, north, true);
+    }
+
+    private static int count(Iterable<Postings<Document>> lists, int limit) {
         long count = 0;
-        for (Postings<Document> documents : between(min, includesMin, max, includesMax)) {
+        for (Postings<Document> documents : lists) {
             count += documents.size();
             if (count >= limit) {
                 return limit;
@@ -86,11 +101,8 @@ final class FieldData {
     List<Document> withinRadius(double longitude, double latitude, double meters, WorkBudget budget) {
         List<Document> found = new ArrayList<>();
         if (meters >= 0) {
-            double degrees = meters / METERS_PER_DEGREE;
-            Place south = new Place(Double.NEGATIVE_INFINITY, latitude - degrees);
-            Place north = new Place(Double.POSITIVE_INFINITY, latitude + degrees);
             for (Map.Entry<Place, Postings<Document>> entry :
-                    places.subMap(south, true, north, true).entrySet()) {
+                    band(latitude, meters).entrySet()) {
                 budget.spend(1);
                 Place place = entry.getKey();
                 if (Sphere.distance(longitude, latitude, place.longitude(), place.latitude()) <= meters) {

@@ -182,6 +182,11 @@ public final class Index {
         return data(field).countRange(min, includesMin, max, includesMax, limit);
     }
 
+    /** Returns the number of places that {@link #withinRadius} has to test, but stops counting at a limit. */
+    public int countNear(Field field, double latitude, double meters, int limit) {
+        return data(field).countNear(latitude, meters, limit);
+    }
+
     /** Returns the documents that have a place of a field in a circle. */
     public List<Document> withinRadius(
             Field field, double longitude, double latitude, double meters, WorkBudget budget) {

@@ -5,7 +5,7 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.protocol.Args;
 
 /** A distance unit. */
-enum GeoUnit {
+public enum GeoUnit {
     M("m", 1),
     KM("km", 1000),
     FT("ft", 0.3048),
@@ -35,7 +35,7 @@ enum GeoUnit {
         throw new CommandError("ERR unsupported unit provided. please use M, KM, FT, MI");
     }
 
-    double meters() {
+    public double meters() {
         return meters;
     }
 

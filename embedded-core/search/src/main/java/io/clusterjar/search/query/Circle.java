@@ -1,0 +1,34 @@
+package io.clusterjar.search.query;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.geo.GeoUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The area of a geographic radius query. */
+record Circle(double longitude, double latitude, double radius, GeoUnit unit) {
+
+    private static final double MAX_LONGITUDE = 180;
+    private static final double MAX_LATITUDE = 90;
+
+    Circle {
+        if (!(Math.abs(longitude) <= MAX_LONGITUDE && Math.abs(latitude) <= MAX_LATITUDE)) {
+            throw new CommandError("Invalid GeoFilter lat/lon");
+        }
+        if (!(radius > 0)) {
+            throw new CommandError("Invalid GeoFilter radius");
+        }
+    }
+
+    static @Nullable GeoUnit unitOf(String symbol) {
+        for (GeoUnit unit : GeoUnit.values()) {
+            if (unit.name().equalsIgnoreCase(symbol)) {
+                return unit;
+            }
+        }
+        return null;
+    }
+
+    double meters() {
+        return radius * unit.meters();
+    }
+}

@@ -1,0 +1,231 @@
+package io.clusterjar.search.query;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.index.Document;
+import io.clusterjar.search.index.Index;
+import io.clusterjar.search.query.Clause.Operator;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.FieldMask;
+import io.clusterjar.search.schema.FieldType;
+import io.clusterjar.search.schema.Schema;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A parsed query of one request on one index. Every failure is a {@link CommandError} with Redis' text. */
+public final class Query {
+
+    /** A word or tag as the query spells it, with the text fields in which it must occur. */
+    public record Word(String text, FieldMask fields) {}
+
+    private final Index index;
+    private final QueryOptions options;
+    private final Node root;
+    private final List<VectorClause> vectorClauses = new ArrayList<>();
+    private final List<String> distanceNames = new ArrayList<>();
+    private final List<Word> words = new ArrayList<>();
+    private boolean reachedExpansionLimit;
+
+    private Query(Index index, QueryOptions options, Node root) {
+        this.index = index;
+        this.options = options;
+        this.root = root;
+        collect(root);
+    }
+
+    /** Parses a query, adds the filters of its options and expands its words. */
+    public static Query parse(Index index, String text, QueryOptions options) {
+        Schema schema = index.schema();
+        TokenReader tokens = new TokenReader(text, options.dialect(), options.parameters);
+        Node root = new QueryParser(tokens, schema, options.keepsStopWords).parse();
+        index.countDialect(options.dialect());
+        if (!options.inFields.isEmpty()) {
+            root.restrict(maskOf(schema, options.inFields));
+        }
+        root = withFilters(root, filters(schema, options));
+        return new Query(index, options, options.isVerbatim ? root : new Expander(index, options).expand(root, null));
+    }
+
+    /** Returns the KNN clause, if the query has one. */
+    public @Nullable VectorClause knn() {
+        return root.clause instanceof VectorDraft draft && draft.isKnn() ? draft.finish(root) : null;
+    }
+
+    /** Returns the KNN and range clauses, KNN first. */
+    public List<VectorClause> vectorClauses() {
+        return Collections.unmodifiableList(vectorClauses);
+    }
+
+    /** Returns the names of the distances that the vector clauses yield. */
+    public List<String> distanceNames() {
+        return Collections.unmodifiableList(distanceNames);
+    }
+
+    /** Returns the plain words and tags in the order of the query, without expansions and patterns. */
+    public List<Word> words() {
+        return Collections.unmodifiableList(words);
+    }
+
+    /** Returns the kind of the outermost operation, as FT.PROFILE names it. */
+    public String rootKind() {
+        if (root.clause instanceof Operator operator) {
+            return switch (operator) {
+                case AND, PHRASE -> "INTERSECT";
+                case OR -> "UNION";
+                case NOT, OPTIONAL -> operator.name();
+                case ALL -> "WILDCARD";
+                case NONE -> "EMPTY";
+            };
+        }
+        Clause clause = root.clause;
+        if (clause instanceof Clause.Term || clause instanceof Clause.Tags) {
+            return clause instanceof Clause.Term ? "TEXT" : "TAG";
+        }
+        if (clause instanceof Clause.Range || clause instanceof Clause.Radius) {
+            return clause instanceof Clause.Range ? "NUMERIC" : "GEO";
+        }
+        return clause instanceof VectorDraft ? "VECTOR" : "UNION";
+    }
+
+    /** Returns the warnings of {@link #run} for a RESP3 reply. */
+    public List<String> warnings() {
+        return reachedExpansionLimit ? List.of("Max prefix expansions limit was reached") : List.of();
+    }
+
+    /** Returns the text of FT.EXPLAIN. */
+    public String explain() {
+        return TreePrinter.print(root, index, options.budget());
+    }
+
+    /** Returns the matches by ascending document number. */
+    public List<Match> run(VectorSearch vectors, boolean isScored) {
+        return run(vectors, isScored, document -> true);
+    }
+
+    /** Returns the matches among the visible documents. KNN does not count the others as neighbours. */
+    public List<Match> run(VectorSearch vectors, boolean isScored, Predicate<Document> isVisible) {
+        vectorClauses.forEach(vectors::check);
+        MatcherFactory factory = new MatcherFactory(index, options, vectors);
+        Scoring scoring = new Scoring(options, index.documents().size(), index.averageLength());
+        VectorClause knn = knn();
+        List<Match> matches = new ArrayList<>();
+        if (knn == null) {
+            forEachMatch(
+                    factory.create(root),
+                    isVisible,
+                    (document, hit) -> matches.add(new Match(document, hit, Hit.ABSENT, scoring, isScored)));
+        } else {
+            Node filter = knn.isHybrid() ? root.children.get(0) : new Node(Operator.ALL);
+            IntStream.Builder candidates = IntStream.builder();
+            forEachMatch(factory.create(filter), isVisible, (document, hit) -> candidates.add(document.id()));
+            Matcher nearest = factory.neighbors(
+                    knn, vectors.nearest(knn, candidates.build().toArray()), 1);
+            // A matcher runs once. A second one supplies the hits of the few documents that remain.
+            Matcher again = factory.create(filter);
+            forEachMatch(nearest, document -> true, (document, distance) -> {
+                Hit hit = knn.isHybrid() ? Objects.requireNonNull(again.match(document)) : distance;
+                matches.add(new Match(document, hit, distance, scoring, isScored));
+            });
+        }
+        reachedExpansionLimit = factory.reachedExpansionLimit();
+        return matches;
+    }
+
+    private void forEachMatch(Matcher matcher, Predicate<Document> isVisible, BiConsumer<Document, Hit> action) {
+        for (int id = matcher.nextCandidate(0); id != Matcher.END; id = matcher.nextCandidate(id + 1)) {
+            Document document = Objects.requireNonNull(index.document(id));
+            Hit hit = matcher.match(document);
+            if (hit != null && isVisible.test(document)) {
+                action.accept(document, hit);
+            }
+        }
+    }
+
+    private void collect(Node node) {
+        if (node.clause instanceof Clause.Term term && !term.isExpansion()) {
+            words.add(new Word(term.text(), node.fields));
+        }
+        if (node.clause instanceof VectorDraft draft) {
+            if (vectorClauses.size() == QueryLimits.MAX_VECTOR_CLAUSES) {
+                throw new CommandError("Query has more than " + QueryLimits.MAX_VECTOR_CLAUSES + " vector clauses");
+            }
+            VectorClause clause = draft.finish(node);
+            vectorClauses.add(clause);
+            if (clause.distanceName() != null) {
+                addDistanceName(clause.distanceName());
+            }
+        }
+        for (Node child : node.children) {
+            collect(child);
+        }
+    }
+
+    private void addDistanceName(String name) {
+        if (index.schema().field(name) != null) {
+            throw new CommandError("Property `" + name + "` already exists in schema");
+        }
+        if (distanceNames.contains(name)) {
+            throw new CommandError("Property `" + name + "` specified more than once");
+        }
+        distanceNames.add(name);
+    }
+
+    private static FieldMask maskOf(Schema schema, List<String> names) {
+        FieldMask mask = FieldMask.NONE;
+        for (String name : names) {
+            Field field = schema.field(name);
+            mask = field == null ? mask : mask.or(field.mask());
+        }
+        return mask;
+    }
+
+    private static List<Node> filters(Schema schema, QueryOptions options) {
+        List<Node> filters = new ArrayList<>();
+        if (options.inKeys != null) {
+            filters.add(new Node(new Clause.Keys(options.inKeys)));
+        }
+        for (QueryOptions.RangeFilter filter : options.rangeFilters) {
+            Field field = filterField(schema, filter.field(), FieldType.NUMERIC, options);
+            filters.add(new Node(field == null ? Operator.NONE : new Clause.Range(field, filter.min(), filter.max())));
+        }
+        for (QueryOptions.RadiusFilter filter : options.radiusFilters) {
+            Field field = filterField(schema, filter.field(), FieldType.GEO, options);
+            filters.add(new Node(field == null ? Operator.NONE : new Clause.Radius(field, filter.circle())));
+        }
+        return filters;
+    }
+
+    private static @Nullable Field filterField(Schema schema, String name, FieldType type, QueryOptions options) {
+        Field field = schema.field(name);
+        if (field != null && field.type() == type) {
+            return field;
+        }
+        if (options.dialect() == 1) {
+            return null;
+        }
+        throw new CommandError(
+                field == null ? "Unknown Field '" + name + "'" : "Field '" + name + "' is not a " + type + " field");
+    }
+
+    /** Intersects the query with filters. They narrow the candidates of KNN, not its result. */
+    private static Node withFilters(Node query, List<Node> filters) {
+        if (filters.isEmpty()) {
+            return query;
+        }
+        Node all = new Node(Operator.AND);
+        all.children.addAll(filters);
+        if (query.clause instanceof VectorDraft draft && draft.isKnn()) {
+            all.children.addAll(query.children);
+            query.children.clear();
+            query.children.add(all);
+            return query;
+        }
+        all.children.add(query);
+        return all;
+    }
+}

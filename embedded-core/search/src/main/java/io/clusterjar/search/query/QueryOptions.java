@@ -1,0 +1,188 @@
+package io.clusterjar.search.query;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.geo.GeoUnit;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.index.SearchConfig;
+import io.clusterjar.search.index.WorkBudget;
+import io.clusterjar.search.schema.Arguments;
+import io.clusterjar.search.text.Language;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The options of one request that decide what its query matches and how the matches are scored. */
+public final class QueryOptions {
+
+    private static final int MAX_DIALECT = 4;
+    private static final int MAX_TANH_FACTOR = 10_000;
+
+    /** A FILTER argument. */
+    record RangeFilter(String field, Clause.Bound min, Clause.Bound max) {}
+
+    /** A GEOFILTER argument. */
+    record RadiusFilter(String field, Circle circle) {}
+
+    final SearchConfig config;
+    final Map<String, String> parameters = new HashMap<>();
+    final List<RangeFilter> rangeFilters = new ArrayList<>();
+    final List<RadiusFilter> radiusFilters = new ArrayList<>();
+    List<String> inFields = List.of();
+
+    @Nullable
+    List<String> inKeys;
+
+    @Nullable
+    Language language;
+
+    @Nullable
+    String payload;
+
+    Scorer scorer = Scorer.BM25STD;
+    Expander.Mode expander = Expander.Mode.DEFAULT;
+    double tanhFactor;
+    boolean isVerbatim;
+    boolean keepsStopWords;
+    boolean isInOrder;
+    int slop = Node.NO_SLOP;
+
+    private int dialect;
+    private boolean explainScore;
+    private long timeoutMs = -1;
+    private @Nullable WorkBudget budget;
+
+    public QueryOptions(SearchConfig config) {
+        this.config = config;
+        dialect = config.defaultDialect();
+        tanhFactor = config.tanhFactor();
+    }
+
+    public int dialect() {
+        return dialect;
+    }
+
+    public boolean explainScore() {
+        return explainScore;
+    }
+
+    /** Returns the work that the request may still do. Call it after all options have been parsed. */
+    public WorkBudget budget() {
+        if (budget == null) {
+            budget = config.budget(timeoutMs);
+        }
+        return budget;
+    }
+
+    /** Reads the option at an index. Returns the index after it, or the same index if it is not one of these options. */
+    public int parse(Args args, int index) {
+        Arguments values = valuesAfter(args, index);
+        String option = args.text(index).toUpperCase(Locale.ROOT);
+        switch (option) {
+            case "VERBATIM" -> isVerbatim = true;
+            case "NOSTOPWORDS" -> keepsStopWords = true;
+            case "INORDER" -> isInOrder = true;
+            case "EXPLAINSCORE" -> explainScore = true;
+            case "SLOP" -> slop = (int) values.nextLong(option, Integer.MIN_VALUE, Integer.MAX_VALUE);
+            case "INFIELDS" -> inFields = values.nextList(option);
+            case "INKEYS" -> inKeys = values.nextList(option);
+            case "PAYLOAD" -> payload = values.next(option);
+            case "PARAMS" -> addParameters(values.nextList(option));
+            case "SCORER" -> scorer = Scorer.of(values.next(option));
+            case "EXPANDER" -> expander = Expander.Mode.of(values.next(option));
+            case "BM25STD_TANH_FACTOR" -> tanhFactor = (double) values.nextLong(option, 1, MAX_TANH_FACTOR);
+            case "LANGUAGE" -> {
+                language = Language.of(values.next(option));
+                require(language != null, "No such language");
+            }
+            case "DIALECT" -> {
+                values.nextOr("Need an argument for DIALECT");
+                long value = integer(args, index + 1);
+                require(
+                        value >= 1 && value <= MAX_DIALECT,
+                        "DIALECT requires a non negative integer >=1 and <= " + MAX_DIALECT);
+                dialect = (int) value;
+            }
+            case "TIMEOUT" -> {
+                values.nextOr("Need argument for TIMEOUT");
+                timeoutMs = integer(args, index + 1);
+                require(timeoutMs >= 0, "TIMEOUT requires a non negative integer");
+            }
+            default -> {
+                return index;
+            }
+        }
+        return args.count() - values.rest().size();
+    }
+
+    /** Reads FILTER or GEOFILTER of FT.SEARCH, with the same result as {@link #parse}. */
+    public int parseFilter(Args args, int index) {
+        Arguments values = valuesAfter(args, index);
+        if (args.is(index, "filter")) {
+            String error = "FILTER requires 3 arguments";
+            rangeFilters.add(new RangeFilter(
+                    values.nextOr(error),
+                    FieldClauseParser.bound(values.nextOr(error), true),
+                    FieldClauseParser.bound(values.nextOr(error), false)));
+        } else if (args.is(index, "geofilter")) {
+            require(values.rest().size() >= 5, "GEOFILTER requires 5 arguments");
+            radiusFilters.add(new RadiusFilter(values.next("<geo property>"), circle(values)));
+        } else {
+            return index;
+        }
+        return args.count() - values.rest().size();
+    }
+
+    private static Circle circle(Arguments values) {
+        double longitude = values.nextDouble("<lon>");
+        double latitude = values.nextDouble("<lat>");
+        double radius = values.nextDouble("<radius>");
+        String symbol = values.next("<unit>");
+        GeoUnit unit = Circle.unitOf(symbol);
+        if (unit == null) {
+            throw new CommandError("Unknown distance unit " + symbol);
+        }
+        return new Circle(longitude, latitude, radius, unit);
+    }
+
+    private void addParameters(List<String> pairs) {
+        require(parameters.isEmpty(), "Multiple PARAMS are not allowed. Parameters can be defined only once");
+        require(!pairs.isEmpty() && pairs.size() % 2 == 0, "Parameters must be specified in PARAM VALUE pairs");
+        for (int i = 0; i < pairs.size(); i += 2) {
+            if (parameters.put(pairs.get(i), pairs.get(i + 1)) != null) {
+                throw new CommandError("Duplicate parameter `" + pairs.get(i) + "`");
+            }
+        }
+    }
+
+    /** Returns a view, so that a request with many options is not copied once for each. */
+    private static Arguments valuesAfter(Args args, int index) {
+        return new Arguments(new AbstractList<>() {
+            @Override
+            public String get(int position) {
+                return args.text(index + 1 + position);
+            }
+
+            @Override
+            public int size() {
+                return args.count() - index - 1;
+            }
+        });
+    }
+
+    /** Returns the argument as an integer, or -1 if it is none. */
+    private static long integer(Args args, int index) {
+        byte[] text = args.copy(index);
+        return Numbers.isLong(text, 0, text.length) ? Numbers.parseLong(text, 0, text.length) : -1;
+    }
+
+    private static void require(boolean condition, String error) {
+        if (!condition) {
+            throw new CommandError(error);
+        }
+    }
+}
