@@ -12,6 +12,7 @@ import io.clusterjar.engine.slot.PatternSlot;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.store.ValueType;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
@@ -54,11 +55,13 @@ final class ClusterScan {
             }
         }
         ScanOptions options =
-                ScanOptions.parse(Args.of(scanArgs.toArray(byte[][]::new)), 2, ScanOptions.Target.KEYS, call.profile());
+                ScanOptions.parse(Args.of(scanArgs.toArray(byte[][]::new)), 2, ScanOptions.Target.KEYS, call.config());
         String type = options.type();
         if (type != null
+                && !ModuleTypes.of(call.config()).hasKeyType(type)
                 && Arrays.stream(ValueType.values())
-                        .noneMatch(known -> known.label().equals(type))) {
+                        .noneMatch(known ->
+                                known != ValueType.MODULE && known.label().equals(type))) {
             throw new CommandError("ERR unknown type name '" + type + "'");
         }
         int first = Math.max(0, Math.max(only, matched));
@@ -115,7 +118,7 @@ final class ClusterScan {
     private static boolean isIncluded(Call call, @Nullable KeyEntry entry, @Nullable String type) {
         return entry != null
                 && !entry.isExpired(call.nowMs())
-                && (type == null || type.equals(entry.type().label()));
+                && (type == null || type.equalsIgnoreCase(entry.typeName()));
     }
 
     private static CallOutcome reply(Call call, String cursor, List<byte[]> keys) {

@@ -1,8 +1,10 @@
 package io.clusterjar.engine.command;
 
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.util.Glob;
 import java.math.BigInteger;
 import java.util.Locale;
@@ -71,11 +73,12 @@ public final class ScanOptions {
 
     /** Parses the options that follow the cursor. */
     public static ScanOptions parse(Call call, Target target) {
-        return parse(call.args(), target == Target.KEYS ? 2 : 3, target, call.profile());
+        return parse(call.args(), target == Target.KEYS ? 2 : 3, target, call.config());
     }
 
     /** Parses options that start at {@code firstArg}. */
-    public static ScanOptions parse(Args args, int firstArg, Target target, ServerProfile profile) {
+    public static ScanOptions parse(Args args, int firstArg, Target target, ServerConfig config) {
+        ServerProfile profile = config.profile();
         boolean namesOnly = false;
         long count = DEFAULT_COUNT;
         byte[] pattern = null;
@@ -97,7 +100,7 @@ public final class ScanOptions {
                 byte[] glob = args.copy(++argIndex);
                 pattern = glob.length == 1 && glob[0] == '*' ? null : glob;
             } else if (target == Target.KEYS && args.is(argIndex, "type")) {
-                type = parseType(args, profile, ++argIndex);
+                type = parseType(args, config, ++argIndex);
             } else {
                 throw CommandError.syntax();
             }
@@ -120,10 +123,12 @@ public final class ScanOptions {
         return false;
     }
 
-    private static String parseType(Args args, ServerProfile profile, int argIndex) {
+    private static String parseType(Args args, ServerConfig config, int argIndex) {
         String name = args.text(argIndex);
         String type = name.toLowerCase(Locale.ROOT);
-        if (profile.has(KeyFeature.SCAN_VALIDATES_TYPE) && !type.matches("string|list|set|zset|hash|stream")) {
+        if (config.profile().has(KeyFeature.SCAN_VALIDATES_TYPE)
+                && !type.matches("string|list|set|zset|hash|stream")
+                && !ModuleTypes.of(config).hasKeyType(type)) {
             throw new CommandError("ERR unknown type name '" + name + "'");
         }
         return type;

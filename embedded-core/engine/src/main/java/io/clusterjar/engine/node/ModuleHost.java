@@ -21,7 +21,10 @@ import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.Keyspace;
+import io.clusterjar.engine.store.ModuleType;
+import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.util.NodeLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +60,9 @@ public final class ModuleHost {
         engine.commands().setModuleCategories(modules.aclCategories());
         for (ServerModule module : modules.modules()) {
             start(module, modules.catalogue(module), info);
+        }
+        if (ModuleTypes.of(engine.env().config()).all().stream().anyMatch(ModuleType::refersToKeys)) {
+            engine.dataset().databases().all().forEach(Database::trackReferences);
         }
         if (!listeners.isEmpty()) {
             engine.dataset().keyEvents().add(events).setEnabled(true);

@@ -25,6 +25,7 @@ public final class Database {
     private final Memory memory;
     private @Nullable OffHeapStore offHeap;
     private KeyTable keys;
+    private @Nullable KeyReferences references;
 
     /**
      * Creates an empty database.
@@ -88,6 +89,16 @@ public final class Database {
 
     public int index() {
         return index;
+    }
+
+    /** Starts calling {@link ModuleValue#onRemoved}. */
+    public void trackReferences() {
+        references = new KeyReferences(this);
+    }
+
+    /** Returns null unless a loaded module has values that refer to other keys. */
+    public @Nullable KeyReferences references() {
+        return references;
     }
 
     boolean copyObjects() {
@@ -177,6 +188,7 @@ public final class Database {
 
     /** Replaces the value of a key. The TTL is removed unless {@code keepTtl} is set. */
     public void replace(KeyEntry entry, Value value, boolean keepTtl) {
+        Runnable onRemoved = references == null ? null : references.removalCallback(entry);
         boolean wasIndexed = mayBeIndexed(entry);
         keys.store(entry, value); // first: removing the TTL may move the entry, and the value may be in a page
         if (wasIndexed || value instanceof HashValue) {
@@ -184,6 +196,9 @@ public final class Database {
         }
         if (!keepTtl) {
             clearExpire(entry);
+        }
+        if (onRemoved != null) {
+            onRemoved.run();
         }
     }
 
@@ -213,10 +228,14 @@ public final class Database {
 
     /** Removes a key. Afterwards only {@link KeyEntry#key()} may be called on the entry. */
     public void remove(KeyEntry entry) {
+        Runnable onRemoved = references == null ? null : references.removalCallback(entry);
         if (mayBeIndexed(entry)) {
             fieldExpiries().update(entry.key(), KeyEntry.NEVER);
         }
         keys.remove(entry);
+        if (onRemoved != null) {
+            onRemoved.run();
+        }
     }
 
     /** Removes all keys by replacing the table. */

@@ -54,6 +54,7 @@ public final class Keyspace {
      */
     public void useOffHeap(OffHeapStore offHeap, long heapBytes) {
         this.heapBytes = heapBytes;
+        auxiliary = List.of();
         for (Database database : databases) {
             database.useOffHeap(offHeap);
         }

@@ -6,6 +6,12 @@ package io.clusterjar.engine.store;
  * <p>An RDB identifies the type by a 64-bit ID: nine characters of six bits each, then ten bits of encoding version.
  */
 public abstract class ModuleType {
+    /**
+     * Starts the name of each auxiliary type in a format that Redis lacks. A file with such data is refused without
+     * the module, whereas the auxiliary data of native modules is skipped.
+     */
+    public static final String OWN_PREFIX = "cj-";
+
     private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     private static final int NAME_CHARS = 9;
     private static final int CHAR_BITS = 6;
@@ -76,6 +82,11 @@ public abstract class ModuleType {
     /** Returns false if {@code COPY} refuses values of this type. */
     public boolean isCopyable() {
         return true;
+    }
+
+    /** Returns true if values need {@link ModuleValue#onRenamed} and {@link ModuleValue#onRemoved}. */
+    public boolean refersToKeys() {
+        return false;
     }
 
     /** Returns true for auxiliary data, which belongs to the {@link Keyspace} and is never the value of a key. */

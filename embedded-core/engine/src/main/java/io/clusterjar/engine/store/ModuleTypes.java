@@ -48,6 +48,12 @@ public final class ModuleTypes {
         return null;
     }
 
+    /** Returns true if a key can have a type of this name, in any case. */
+    public boolean hasKeyType(String name) {
+        return types.stream()
+                .anyMatch(type -> !type.isAuxiliary() && type.name().equalsIgnoreCase(name));
+    }
+
     public List<ModuleType> all() {
         return types;
     }

@@ -38,6 +38,27 @@ public abstract non-sealed class ModuleValue extends Value {
                 .load(fields.input(), ModuleType.encodingVersionOf(moduleType().id()));
     }
 
+    /**
+     * Combines auxiliary data with more of the same type, from another file or master, and returns the result. Neither
+     * object is used afterwards. By default, the later data replaces this.
+     */
+    public ModuleValue merge(ModuleValue later) {
+        return later;
+    }
+
+    /**
+     * Called after {@code RENAME} has given this value another key, if its type {@link ModuleType#refersToKeys}. The
+     * method may modify this value and, with {@link KeyReferences#modify}, those of other keys.
+     */
+    public void onRenamed(KeyReferences keys, byte[] from, byte[] to) {}
+
+    /**
+     * Called after the key of this value was deleted, overwritten, expired, evicted or moved elsewhere, if its type
+     * {@link ModuleType#refersToKeys}. It is not called for a flush. The method may modify the values of other keys
+     * with {@link KeyReferences#modify}. Replicas call it too, so the changes are not propagated.
+     */
+    public void onRemoved(KeyReferences keys, byte[] key) {}
+
     /** Returns the size for {@code MEMORY USAGE}, {@code used_memory} and eviction, in constant time. */
     public long memoryUsage() {
         return memoryBytes();

@@ -10,6 +10,7 @@ import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.KeyReferences;
 import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.store.Value;
 import java.util.Arrays;
@@ -40,8 +41,15 @@ final class MoveCommands {
         }
         Value value = entry.valueToMove();
         long expireAtMs = entry.expireAtMs();
+        KeyReferences references = db.references();
+        if (references != null) {
+            references.beforeRename(value);
+        }
         call.remove(1);
         add(call, db, target, value, expireAtMs);
+        if (references != null) {
+            references.afterRename(value, entry.key(), target);
+        }
         call.signalRenamed(db, entry.key(), target);
         call.signalModified(db, entry.key());
         call.notify(db, entry.key(), KeyEvent.GENERIC, "rename_from");

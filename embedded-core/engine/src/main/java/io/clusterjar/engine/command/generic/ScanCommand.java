@@ -38,8 +38,7 @@ final class ScanCommand {
     }
 
     private static boolean isIncluded(Call call, ScanOptions options, KeyEntry entry) {
-        boolean hasType =
-                options.type() == null || options.type().equals(entry.type().label());
+        boolean hasType = options.type() == null || options.type().equalsIgnoreCase(entry.typeName());
         if (!options.matches(entry.key()) || (!hasType && call.has(KeyFeature.SCAN_FILTERS_TYPE_FIRST))) {
             return false;
         }

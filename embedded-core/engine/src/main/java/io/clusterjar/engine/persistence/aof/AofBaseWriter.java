@@ -10,6 +10,7 @@ import io.clusterjar.engine.persistence.rdb.RdbSnapshots;
 import io.clusterjar.engine.persistence.snapshot.IncrementalFsyncSink;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -97,13 +98,14 @@ final class AofBaseWriter {
         return new RdbInfo(env.config().profile().version(), startMs, 0, -1, null, 0, true);
     }
 
-    /** Writes the timestamp and function libraries, and returns the writer for the keys. */
+    /** Writes the timestamp, function libraries and auxiliary data, and returns the writer for the keys. */
     private KeyspaceWriter commands(RdbSink to) {
         AofCommandWriter commands = new AofCommandWriter(to);
         if (env.config().flag(ConfigKey.AOF_TIMESTAMP_ENABLED)) {
             commands.writeTimestamp(startMs / 1000);
         }
         commands.writeFunctions(dataset.libraries().sources());
+        dataset.databases().auxiliary().forEach(value -> value.rewriteAof(Bytes.EMPTY, commands));
         return commands;
     }
 

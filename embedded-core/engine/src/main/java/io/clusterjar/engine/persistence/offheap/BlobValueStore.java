@@ -10,12 +10,16 @@ import io.clusterjar.engine.port.disk.BlobStore.CorruptBlobStoreException;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.profile.RdbDialect;
 import io.clusterjar.engine.store.EncodingLimits;
+import io.clusterjar.engine.store.ModuleTypes;
+import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.store.OffHeapStore;
 import io.clusterjar.engine.store.RdbType;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import java.util.Arrays;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -35,6 +39,8 @@ public final class BlobValueStore implements OffHeapStore {
     private final BlobStore blobs;
     private final Supplier<EncodingLimits> limits;
     private final RdbDialect dialect;
+    private final ModuleTypes moduleTypes;
+    private final Set<String> storedModuleTypes = new TreeSet<>();
     private final ChunkedBlobs chunks;
     /** Handles below this may be referenced by a checkpoint. */
     private long checkpointLimit;
@@ -48,6 +54,13 @@ public final class BlobValueStore implements OffHeapStore {
 
     /** Creates a store that writes {@code dialect}, and reads the types of that dialect. */
     public BlobValueStore(BlobStore blobs, Supplier<EncodingLimits> limits, RdbDialect dialect) {
+        this(blobs, limits, dialect, ModuleTypes.NONE);
+    }
+
+    /** Creates a store that also reads the values of modules. */
+    public BlobValueStore(
+            BlobStore blobs, Supplier<EncodingLimits> limits, RdbDialect dialect, ModuleTypes moduleTypes) {
+        this.moduleTypes = moduleTypes;
         this.dialect = dialect;
         this.blobs = blobs;
         this.limits = limits;
@@ -64,6 +77,9 @@ public final class BlobValueStore implements OffHeapStore {
 
     @Override
     public long put(Value value) {
+        if (value instanceof ModuleValue) {
+            storedModuleTypes.add(value.typeName());
+        }
         chunks.begin();
         encode(value, chunks);
         return countIfStored(chunks.end());
@@ -98,6 +114,7 @@ public final class BlobValueStore implements OffHeapStore {
         try (ByteSource source = single ? ByteSource.of(first) : chunks.open(first)) {
             RdbInput in = new RdbInput(source, bytes -> {});
             in.dialect(dialect);
+            in.moduleTypes(moduleTypes);
             int type = in.raw();
             if (type == RdbType.STRING) {
                 return StringValue.raw(in.raw(Math.toIntExact(source.lengthBytes() - 1)));
@@ -133,6 +150,7 @@ public final class BlobValueStore implements OffHeapStore {
     @Override
     public void clear() {
         blobs.clear();
+        storedModuleTypes.clear();
         deferredRemovals.clear();
         removableCount = 0;
         checkpointLimit = 0;
@@ -142,6 +160,11 @@ public final class BlobValueStore implements OffHeapStore {
     @Override
     public long size() {
         return size;
+    }
+
+    /** Returns the live set of the names of the module types that were stored since the store was last cleared. */
+    Set<String> storedModuleTypes() {
+        return storedModuleTypes;
     }
 
     /** Returns the number of blobs in use. */

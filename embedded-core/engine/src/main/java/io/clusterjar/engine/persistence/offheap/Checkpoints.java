@@ -20,6 +20,7 @@ import io.clusterjar.engine.store.CheckpointWriter;
 import io.clusterjar.engine.store.CorruptCheckpointException;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.Keyspace;
+import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -134,14 +135,15 @@ public final class Checkpoints {
         return null;
     }
 
-    /** Refuses the store of a profile with other value types, before any file is changed. */
+    /** Refuses the store of a profile or of modules with other value types, before any file is changed. */
     private void checkDialect() {
         try (ByteSource file = disk.open(CHECKPOINT_FILE)) {
             if (file != null) {
                 CheckpointHeader header =
                         CheckpointHeader.read(new CheckpointReader(file, file, file.lengthBytes(), env.memory()));
-                CheckpointDialect.check(
-                        header.auxiliary(), env.config().profile(), disk.path() + "/" + CHECKPOINT_FILE);
+                String path = disk.path() + "/" + CHECKPOINT_FILE;
+                CheckpointDialect.check(header.auxiliary(), env.config().profile(), path);
+                CheckpointModules.check(header.auxiliary(), ModuleTypes.of(env.config()), path);
             }
         } catch (CorruptCheckpointException e) {
             // loading reports the damage and falls back to the AOF
@@ -165,7 +167,8 @@ public final class Checkpoints {
         BlobValueStore opened = new BlobValueStore(
                 blobs,
                 () -> EncodingLimits.of(env.config()),
-                env.config().profile().rdbDialect());
+                env.config().profile().rdbDialect(),
+                ModuleTypes.of(env.config()));
         offHeap = opened;
         dataset.databases().useOffHeap(opened, offHeapConfig.heapBytes());
         return opened;
@@ -186,6 +189,7 @@ public final class Checkpoints {
         Keyspace keys = dataset.databases();
         keys.read(in, opened);
         functions.forEach(dataset.libraries()::put);
+        CheckpointModules.restore(auxiliary, ModuleTypes.of(env.config()), keys, opened);
         if (chunkCount != null && !chunkCount.equals(Long.toString(opened.chunkCount()))) {
             throw new CorruptBlobStoreException(
                     "expected " + chunkCount + " off-heap value chunks, found " + opened.chunkCount(), null);
@@ -333,6 +337,7 @@ public final class Checkpoints {
             AofPosition position = aof.position();
             Map<String, String> auxiliary = rdbInfo.get().auxiliary();
             CheckpointDialect.record(auxiliary, env.config().profile());
+            CheckpointModules.record(auxiliary, dataset.databases(), values);
             CheckpointHeader header = position == null
                     ? new CheckpointHeader(new AofPosition("", 0), aof.newestIncrementName(), auxiliary)
                     : new CheckpointHeader(position, "", auxiliary);

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.store.Keyspace;
+import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.store.Value;
 import java.util.Arrays;
 
@@ -34,6 +35,11 @@ public final class PrefetchingLoader implements RdbVisitor {
     @Override
     public void function(byte[] source) {
         loader.function(source);
+    }
+
+    @Override
+    public void moduleAuxiliary(ModuleValue value) {
+        loader.moduleAuxiliary(value);
     }
 
     @Override

@@ -80,10 +80,6 @@ public final class RdbInput {
         claim.accept(bytes);
     }
 
-    CorruptRdbException missingModule(String data, String typeName) {
-        return corrupt("modules are not supported: value of type 7 (" + typeName + ")");
-    }
-
     /** Returns the source offset of the next byte. */
     long offset() {
         return base + at;

@@ -91,7 +91,8 @@ public final class RdbLoader implements RdbVisitor {
 
     @Override
     public void moduleAuxiliary(ModuleValue value) {
-        keyspace.setAuxiliary(value);
+        ModuleValue existing = keyspace.auxiliary(value.moduleType());
+        keyspace.setAuxiliary(existing == null ? value : existing.merge(value));
     }
 
     @Override

@@ -3,10 +3,11 @@ package io.clusterjar.engine.persistence.rdb;
 import io.clusterjar.engine.store.ModuleInput;
 import io.clusterjar.engine.store.ModuleOps;
 import io.clusterjar.engine.store.ModuleType;
+import io.clusterjar.engine.store.ModuleTypes;
 import io.clusterjar.engine.store.ModuleValue;
 
 /** Reads or skips the tagged fields that modules store in an RDB: values, auxiliary data and key metadata. */
-final class RdbModuleData implements ModuleInput {
+public final class RdbModuleData implements ModuleInput {
     private static final int CLASS_BYTES = 4;
     private static final int MAX_CLASSES = 7;
     /** A tag and one byte. */
@@ -28,7 +29,7 @@ final class RdbModuleData implements ModuleInput {
         long id = in.length();
         ModuleType type = in.moduleTypes().find(ModuleType.nameOf(id));
         if (type == null) {
-            throw in.missingModule("a value", ModuleType.nameOf(id));
+            throw ModuleAdvice.missingType(ModuleType.nameOf(id), in.offset());
         }
         if (type.isAuxiliary()) {
             throw in.corrupt("a key has a value of the auxiliary type " + type);
@@ -42,6 +43,24 @@ final class RdbModuleData implements ModuleInput {
         out.length(ModuleOps.TAG_UNSIGNED);
         out.length(BEFORE_KEYS);
         ModuleOps.writeFields(value, out);
+    }
+
+    /** Encodes auxiliary data as in an RDB, for a checkpoint. */
+    public static byte[] encodeAuxiliary(ModuleValue value) {
+        RdbOutput out = new RdbOutput(null, false, bytes -> true);
+        writeAuxiliary(value, out);
+        return out.toBytes();
+    }
+
+    /** Decodes the result of {@link #encodeAuxiliary}. */
+    public static ModuleValue decodeAuxiliary(byte[] encoded, ModuleTypes types) {
+        RdbInput in = new RdbInput(encoded, encoded.length, bytes -> {});
+        long id = readAuxiliaryHeader(in);
+        ModuleType type = types.find(ModuleType.nameOf(id));
+        if (type == null) {
+            throw ModuleAdvice.missingType(ModuleType.nameOf(id), 0);
+        }
+        return readFields(in, type, id);
     }
 
     /** Reads the ID of a record of auxiliary data, and the field that places it before or after the keys. */

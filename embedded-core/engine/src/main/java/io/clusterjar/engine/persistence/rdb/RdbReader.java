@@ -218,7 +218,10 @@ public final class RdbReader {
         ModuleType type = in.moduleTypes().find(name);
         if (type != null && type.isAuxiliary()) {
             visitor.moduleAuxiliary(RdbModuleData.readFields(in, type, id));
-        } else {
+        } else if (name.startsWith(ModuleType.OWN_PREFIX)) {
+            visitor.onUnsupported();
+            throw ModuleAdvice.missingType(name, entryAt);
+        } else { // Redis 8 writes such records even if its modules were never used
             RdbModuleData.skipFields(in);
             skip("the auxiliary data of the module type " + name);
         }
