@@ -23,6 +23,23 @@ public final class JsonPath {
     }
 
     public static JsonPath compile(byte[] text) {
+        try {
+            return parse(text);
+        } catch (PathSyntaxException invalid) {
+            throw new CommandError(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    /** Returns null for a syntax error. An exceeded limit is still an error. */
+    public static @Nullable JsonPath compileIfValid(byte[] text) {
+        try {
+            return parse(text);
+        } catch (PathSyntaxException invalid) {
+            return null;
+        }
+    }
+
+    private static JsonPath parse(byte[] text) {
         if (text.length > MAX_LENGTH_BYTES) {
             throw new CommandError("ERR JSONPath exceeds the limit of " + MAX_LENGTH_BYTES + " bytes");
         }

@@ -1,5 +1,6 @@
 package io.clusterjar.json.path;
 
+import io.clusterjar.json.value.JsonContainer;
 import io.clusterjar.json.value.JsonValue;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ public final class Match {
     /** Returns the match of the enclosing container, or null for the root. */
     public @Nullable Match parent() {
         return parent;
+    }
+
+    /** Returns the enclosing container, or null for the root. */
+    public @Nullable JsonContainer container() {
+        return parent == null ? null : (JsonContainer) parent.value;
     }
 
     /** Returns the name of a member, or null for an element or the root. */

@@ -34,7 +34,7 @@ final class PathParser {
         PathParser parser = new PathParser(text);
         List<Selector> selectors = parser.selectors();
         if (parser.at < text.length()) {
-            throw expected(parser.at, "EOI, '..'");
+            throw new PathSyntaxException(parser.at, "EOI, '..'");
         }
         return selectors;
     }
@@ -67,7 +67,7 @@ final class PathParser {
             at++;
         }
         if (at == start) {
-            throw expected(at, "<string>, '*'");
+            throw new PathSyntaxException(at, "<string>, '*'");
         }
         return new Selector.Names(List.of(text.substring(start, at)));
     }
@@ -95,13 +95,13 @@ final class PathParser {
             return slice(index == null ? 0 : index, open);
         }
         if (index == null) {
-            throw expected(start, STRINGS + ", " + NUMBER + ", " + SLICE + ", '*'");
+            throw new PathSyntaxException(start, STRINGS + ", " + NUMBER + ", " + SLICE + ", '*'");
         }
         List<Long> indexes = new ArrayList<>(List.of(index));
         while (accept(",")) {
             Long next = integer();
             if (next == null) {
-                throw expected(at, NUMBER);
+                throw new PathSyntaxException(at, NUMBER);
             }
             indexes.add(next);
         }
@@ -114,7 +114,7 @@ final class PathParser {
         while (accept(",")) {
             String next = string();
             if (next == null) {
-                throw expected(at, "<string>");
+                throw new PathSyntaxException(at, "<string>");
             }
             names.add(next);
         }
@@ -130,7 +130,7 @@ final class PathParser {
             int stepAt = at;
             step = integer();
             if (step != null && step <= 0) {
-                throw expected(stepAt, "pos_number");
+                throw new PathSyntaxException(stepAt, "pos_number");
             }
         }
         close(open, open == 1 ? "EOI, root" : "EOI, '..'");
@@ -139,7 +139,7 @@ final class PathParser {
 
     private void close(int errorAt, String tokens) {
         if (!accept("]")) {
-            throw expected(errorAt, tokens);
+            throw new PathSyntaxException(errorAt, tokens);
         }
     }
 
@@ -189,7 +189,7 @@ final class PathParser {
         }
         Condition inner = disjunction();
         if (!accept(")")) {
-            throw expected(at, continuations);
+            throw new PathSyntaxException(at, continuations);
         }
         parentheses--;
         continuations = "and, or";
@@ -214,7 +214,7 @@ final class PathParser {
                 skipDigits();
             }
         } else if (!accept("true") && !accept("false") && !accept("null")) {
-            throw expected(start, tokens);
+            throw new PathSyntaxException(start, tokens);
         }
         return new Condition.Literal(JsonParser.parse(Bytes.latin1(text.substring(start, at))), false);
     }
@@ -299,10 +299,5 @@ final class PathParser {
         }
         at += token.length();
         return true;
-    }
-
-    private static CommandError expected(int position, String tokens) {
-        return new CommandError("Error occurred at position " + position + ", Error at position " + position
-                + ": expected one of the following: " + tokens);
     }
 }

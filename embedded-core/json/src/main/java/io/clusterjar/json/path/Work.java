@@ -5,7 +5,7 @@ import io.clusterjar.json.value.JsonValue;
 
 /** The budget of one command for evaluating paths. It counts steps instead of time, so the outcome is deterministic. */
 public final class Work {
-    /** A step is a visited value, a comparison, 16 compared bytes, or one state of a pattern at one character. */
+    /** A step is a visited value, a comparison, 16 bytes read, or one state of a pattern at one character. */
     public static final long MAX_STEPS = 50_000_000;
 
     public static final int MAX_MATCHES = 2_000_000;
@@ -22,7 +22,12 @@ public final class Work {
 
     /** Counts the steps for comparing two values. */
     public void spendComparing(JsonValue left, JsonValue right) {
-        spend(1 + Math.min(left.sizeBytes(), right.sizeBytes()) / 16);
+        spendReading(Math.min(left.sizeBytes(), right.sizeBytes()));
+    }
+
+    /** Counts the steps for reading so many bytes of values. */
+    public void spendReading(long bytes) {
+        spend(1 + bytes / 16);
     }
 
     /** Throws {@link CommandError} if a number of matches is past the limit. */

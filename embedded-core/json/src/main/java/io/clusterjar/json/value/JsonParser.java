@@ -4,8 +4,6 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.util.Bytes;
 import java.math.BigInteger;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,23 +13,18 @@ public final class JsonParser {
     private static final int MAX_EXACT_DIGITS = 15;
     private static final int MAX_LONG_DIGITS = 18;
     private static final int MAX_INTEGER_DIGITS = 20;
-    private static final int MAX_SHARED_NAMES = 256;
-    private static final int MEMORY_CHECK_INTERVAL = 8192;
-
-    /** An upper bound of the memory for one value and its name, apart from their text. */
-    private static final int VALUE_BYTES = 160;
 
     private final byte[] text;
     private final @Nullable ElementType floatType;
     private final LongPredicate hasMemoryFor;
-    private final Map<String, String> sharedNames = new HashMap<>();
+    private final ParseMemory memory;
     private int at;
-    private int valueCount;
 
     private JsonParser(byte[] text, @Nullable ElementType floatType, LongPredicate hasMemoryFor) {
         this.text = text;
         this.floatType = floatType;
         this.hasMemoryFor = hasMemoryFor;
+        this.memory = new ParseMemory(hasMemoryFor);
     }
 
     public static JsonValue parse(byte[] text) {
@@ -54,9 +47,7 @@ public final class JsonParser {
     }
 
     private JsonValue value(int depth) {
-        if (++valueCount % MEMORY_CHECK_INTERVAL == 0 && !hasMemoryFor.test(MEMORY_CHECK_INTERVAL * VALUE_BYTES)) {
-            throw CommandError.outOfMemory();
-        }
+        memory.countValue();
         int c = skipSpace();
         if ((c == '[' || c == '{') && depth == JsonValue.MAX_DEPTH) {
             throw errorAtNext("recursion limit exceeded");
@@ -114,7 +105,7 @@ public final class JsonParser {
             if (peek() != '"') {
                 throw unexpected("a value", "key must be a string");
             }
-            String name = share(Bytes.text(string()));
+            String name = memory.name(string());
             if (skipSpace() != ':') {
                 throw unexpected("an object", "expected `:`");
             }
@@ -123,13 +114,6 @@ public final class JsonParser {
         }
         object.trimToSize();
         return object;
-    }
-
-    /** Lets the many objects of an array use the same instances for their names. */
-    private String share(String name) {
-        String known =
-                sharedNames.size() < MAX_SHARED_NAMES ? sharedNames.putIfAbsent(name, name) : sharedNames.get(name);
-        return known == null ? name : known;
     }
 
     /** Moves to the next child and returns true, or consumes the closing bracket. */
