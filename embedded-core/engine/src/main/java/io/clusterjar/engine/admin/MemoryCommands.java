@@ -11,6 +11,7 @@ import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.UsedMemory;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.DatabaseFootprint;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.MemoryUsage;
 import java.util.List;
@@ -100,9 +101,9 @@ final class MemoryCommands {
         for (Database db : databases) {
             reply.bulk("db." + db.index());
             reply.map(3);
-            reply.field("overhead.hashtable.main", db.redisKeyTableBytes());
-            reply.field("overhead.hashtable.expires", db.redisExpiryTableBytes());
-            reply.field("overhead.hashtable.slot-to-keys", db.redisSlotLinkBytes());
+            reply.field("overhead.hashtable.main", DatabaseFootprint.redisKeyTableBytes(db));
+            reply.field("overhead.hashtable.expires", DatabaseFootprint.redisExpiryTableBytes(db));
+            reply.field("overhead.hashtable.slot-to-keys", DatabaseFootprint.redisSlotLinkBytes(db));
         }
         reply.field("overhead.total", usage.overhead());
         reply.field("keys.count", keys);

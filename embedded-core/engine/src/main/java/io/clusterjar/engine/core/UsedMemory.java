@@ -3,6 +3,7 @@ package io.clusterjar.engine.core;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.DatabaseFootprint;
 import io.clusterjar.engine.store.RedisSizes;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ public final class UsedMemory implements ConfigListener {
     private long smallIntegers() {
         long count = 0;
         for (int i = 0; i < dataset.databases().count(); i++) {
-            count += dataset.database(i).smallIntegers();
+            count += DatabaseFootprint.smallIntegers(dataset.database(i));
         }
         return count;
     }
@@ -90,7 +91,9 @@ public final class UsedMemory implements ConfigListener {
     }
 
     private static long tableBytes(Database db) {
-        return db.redisKeyTableBytes() + db.redisExpiryTableBytes() + db.redisSlotLinkBytes();
+        return DatabaseFootprint.redisKeyTableBytes(db)
+                + DatabaseFootprint.redisExpiryTableBytes(db)
+                + DatabaseFootprint.redisSlotLinkBytes(db);
     }
 
     /** Returns the memory of all keys, values and their hash tables. */
@@ -101,7 +104,7 @@ public final class UsedMemory implements ConfigListener {
             Database db = dataset.database(i);
             if (db.size() > 0) {
                 bytes += db.redisDataBytes() + tableBytes(db);
-                smallIntegers += db.smallIntegers();
+                smallIntegers += DatabaseFootprint.smallIntegers(db);
             }
         }
         return bytes + integers.unshared(smallIntegers) * RedisSizes.OBJECT;

@@ -20,7 +20,7 @@ public final class Database {
 
     private final int index;
     private final long hashSeed;
-    private final boolean bySlot;
+    final boolean bySlot;
     private final List<KeyTable> pendingInline;
     private final Memory memory;
     private @Nullable OffHeapStore offHeap;
@@ -321,31 +321,11 @@ public final class Database {
     }
 
     /**
-     * Returns the memory that Redis would use for key names and values, in constant time. Tables, {@linkplain
-     * #smallIntegers() small integers} and values in off-heap storage are not included.
+     * Returns the memory that Redis would use for key names and values, in constant time. It excludes the
+     * {@link DatabaseFootprint} and values in off-heap storage.
      */
     public long redisDataBytes() {
         return keys.redisDataBytes();
-    }
-
-    /** Returns how many values are integers that Redis may share between keys. */
-    public int smallIntegers() {
-        return keys.footprint().smallIntegers();
-    }
-
-    /** Returns the memory that Redis would use for the main hash table. */
-    public long redisKeyTableBytes() {
-        return keys.footprint().keyTableBytes(size());
-    }
-
-    /** Returns the memory that Redis would use for the hash table of TTLs. */
-    public long redisExpiryTableBytes() {
-        return keys.footprint().expiryTableBytes(expiresCount());
-    }
-
-    /** Returns the memory that Redis would use to link the keys of each slot. */
-    public long redisSlotLinkBytes() {
-        return bySlot ? (long) size() * RedisSizes.SLOT_LINKS : 0;
     }
 
     /** Updates {@link #memoryBytes()} and the index of field TTLs after a value was modified in place. */

@@ -11,6 +11,7 @@ import io.clusterjar.engine.command.set.SetCommands;
 import io.clusterjar.engine.command.stream.StreamCommands;
 import io.clusterjar.engine.command.zset.SortedSetCommands;
 import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.DatabaseFootprint;
 import io.clusterjar.engine.store.ListValue;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -108,7 +109,7 @@ class MemoryLimitsTest {
         }
         db.forEachWhile(entry -> db.remove(entry.key()));
         assertThat(db.redisDataBytes()).isZero();
-        assertThat(db.smallIntegers()).isZero();
+        assertThat(DatabaseFootprint.smallIntegers(db)).isZero();
         assertThat(used()).isEqualTo(empty);
     }
 

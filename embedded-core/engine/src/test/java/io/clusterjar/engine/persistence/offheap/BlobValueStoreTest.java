@@ -12,6 +12,7 @@ import io.clusterjar.engine.store.CheckpointReader;
 import io.clusterjar.engine.store.CheckpointWriter;
 import io.clusterjar.engine.store.CorruptCheckpointException;
 import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.DatabaseFootprint;
 import io.clusterjar.engine.store.DatasetDigest;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.HashValue;
@@ -275,7 +276,7 @@ class BlobValueStoreTest {
         read(image(offloaded), restored);
         restored.db(0).remove(bytes("short99")); // before the totals are rebuilt
 
-        assertThat(restored.db(0).smallIntegers()).isEqualTo(100);
+        assertThat(DatabaseFootprint.smallIntegers(restored.db(0))).isEqualTo(100);
         assertThat(redisBytes(restored))
                 .isEqualTo(redisBytes(offloaded) - 16 - 40)
                 .isEqualTo(3 * 1520 + 100 * 40 - 56);
