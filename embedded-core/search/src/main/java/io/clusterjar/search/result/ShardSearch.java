@@ -1,0 +1,166 @@
+package io.clusterjar.search.result;
+
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.index.Document;
+import io.clusterjar.search.index.Index;
+import io.clusterjar.search.query.Match;
+import io.clusterjar.search.query.Query;
+import io.clusterjar.search.query.VectorClause;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.FieldOption;
+import io.clusterjar.search.vector.Smallest;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The shard step of {@code FT.SEARCH}: matches and sorts one node's documents, and loads those of the page. */
+final class ShardSearch {
+    private static final int WORK_PER_LOADED_FIELD = 8;
+
+    private record Candidate(Match match, @Nullable Datum sortKey) implements Ranked {
+        @Override
+        public String key() {
+            return match.document().key();
+        }
+
+        @Override
+        public int documentId() {
+            return match.document().id();
+        }
+
+        @Override
+        public double score() {
+            return match.score();
+        }
+    }
+
+    private final Call call;
+    private final Index index;
+    private final SearchRequest request;
+    private final Query query;
+    private final FieldLoader loader;
+    private final @Nullable Field sortField;
+    private final @Nullable Highlighter highlighter;
+
+    ShardSearch(Call call, Index index, SearchRequest request) {
+        this.call = call;
+        this.index = index;
+        this.request = request;
+        query = Query.parse(index, request.query, request.options);
+        loader = new FieldLoader(call, index, request.options.dialect());
+        String sortBy = request.sortBy;
+        sortField = sortBy == null ? null : index.schema().field(sortBy);
+        if (sortBy != null && sortField == null && !query.distanceNames().contains(sortBy)) {
+            throw new CommandError("Property `" + sortBy + "` not loaded nor in schema");
+        }
+        highlighter = request.highlights.isEmpty() ? null : new Highlighter(call, index, request);
+    }
+
+    ShardHits run(Predicate<byte[]> keyFilter) {
+        boolean scored = request.withScores || (request.sortBy == null && request.limit > 0);
+        List<Match> matches = query.run(
+                new VectorQueries(index), scored, document -> keyFilter.test(Bytes.latin1(document.key())));
+        VectorClause knn = query.knn();
+        // The page of a KNN query is known only after the nearest documents of all shards are.
+        boolean keepsAll = knn != null && call.clusterEnabled();
+        Smallest<Candidate> best = new Smallest<>(keepsAll ? knn.k() : request.pageEnd(), Ranked.order(request));
+        if (keepsAll || request.limit > 0) {
+            for (Match match : matches) {
+                best.offer(new Candidate(match, sortKey(match)));
+            }
+        }
+        List<Hit> hits = new ArrayList<>();
+        for (Candidate candidate : best.sorted()) {
+            boolean mayBeOnPage = call.clusterEnabled() || hits.size() >= request.offset;
+            hits.add(hit(candidate, knn, request.hasContent() && request.limit > 0 && mayBeOnPage));
+        }
+        return new ShardHits(
+                matches.size(), knn == null ? ShardHits.NOT_KNN : knn.k(), leadingFields(), hits, query.warnings());
+    }
+
+    private @Nullable Datum sortKey(Match match) {
+        if (request.sortBy == null) {
+            return null;
+        } else if (sortField == null) {
+            return distance(match, request.sortBy);
+        }
+        Datum value = sortField.has(FieldOption.SORTABLE)
+                ? loader.sortable(match.document(), sortField)
+                : load(match.document(), sortField.name());
+        return value == null || value.plain() == Datum.NULL ? null : value;
+    }
+
+    private static @Nullable Datum distance(Match match, String name) {
+        Double distance = match.distances().get(name);
+        return distance == null ? null : Datum.of(distance.doubleValue());
+    }
+
+    private Hit hit(Candidate candidate, @Nullable VectorClause knn, boolean withFields) {
+        Match match = candidate.match();
+        Document document = match.document();
+        return new Hit(
+                document.key(),
+                document.id(),
+                match.score(),
+                candidate.sortKey() == null ? null : candidate.sortKey().plain(),
+                knn == null ? 0 : match.distances().getOrDefault(knn.distanceName(), 0.0),
+                request.options.explainScore() ? match.explanation() : null,
+                request.withPayloads ? document.payload() : null,
+                withFields ? fields(candidate) : Map.of());
+    }
+
+    private Map<String, Datum> fields(Candidate candidate) {
+        Match match = candidate.match();
+        Map<String, Datum> fields = new LinkedHashMap<>();
+        if (request.returned != null) {
+            loadInto(fields, match, request.returned);
+        } else {
+            if (request.sortBy != null && candidate.sortKey() != null) {
+                fields.put(request.sortBy, candidate.sortKey());
+            }
+            loadInto(fields, match, request.loaded);
+            fields.putAll(loader.loadAll(match.document()));
+            match.distances().forEach((name, distance) -> fields.put(name, Datum.of(distance.doubleValue())));
+        }
+        if (highlighter != null) {
+            highlighter.apply(match, fields);
+        }
+        return fields;
+    }
+
+    private void loadInto(Map<String, Datum> fields, Match match, Map<String, String> sources) {
+        sources.forEach((name, source) -> {
+            Datum distance = distance(match, source);
+            Datum value = distance != null ? distance : load(match.document(), source);
+            if (value != null) {
+                fields.put(name, value);
+            }
+        });
+    }
+
+    private @Nullable Datum load(Document document, String source) {
+        request.options.budget().spend(WORK_PER_LOADED_FIELD);
+        return loader.load(document, source);
+    }
+
+    private List<String> leadingFields() {
+        Set<String> names = new LinkedHashSet<>(query.distanceNames());
+        names.addAll(request.loaded.keySet());
+        if (request.sortBy != null) {
+            names.add(request.sortBy);
+        }
+        if (request.returned != null) {
+            names.addAll(request.highlights.fields());
+            names.addAll(request.returned.keySet());
+        }
+        return List.copyOf(names);
+    }
+}

@@ -1,0 +1,104 @@
+package io.clusterjar.search.result;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.index.Index;
+import io.clusterjar.search.query.VectorClause;
+import io.clusterjar.search.query.VectorSearch;
+import io.clusterjar.search.schema.Arguments;
+import io.clusterjar.search.vector.Neighbor;
+import io.clusterjar.search.vector.VectorOptions;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the KNN and range clauses of a query on an index. The search is exact, so the attributes that trade accuracy for
+ * speed are validated, but cannot change a result.
+ */
+public final class VectorQueries implements VectorSearch {
+    private static final String INVALID_OPTION = "Invalid option";
+    private static final String INVALID_VALUE = "Invalid value was given";
+    private static final String POLICY = "HYBRID_POLICY";
+    private static final String BATCH_SIZE = "BATCH_SIZE";
+    private static final String BRUTE_FORCE = "ADHOC_BF";
+
+    private final Index index;
+
+    public VectorQueries(Index index) {
+        this.index = index;
+    }
+
+    @Override
+    public void check(VectorClause clause) {
+        VectorOptions options = index.vectors(clause.field()).options();
+        if (clause.blob().length != options.blobBytes()) {
+            throw new CommandError("Error parsing vector similarity query: query vector blob size ("
+                    + clause.blob().length + ") does not match index's expected size (" + options.blobBytes() + ").");
+        }
+        if (clause.isRange() && clause.radius() < 0) {
+            throw new CommandError("Error parsing vector similarity query: negative radius ("
+                    + Datum.format(clause.radius()) + ") given in a range query");
+        }
+        Map<String, String> attributes = clause.attributes();
+        attributes.forEach((name, value) -> checkAttribute(clause, options, name, value));
+        if (BRUTE_FORCE.equalsIgnoreCase(attributes.get(POLICY))) {
+            require(!attributes.containsKey(BATCH_SIZE), "'batch size' is irrelevant for 'ADHOC_BF' policy");
+            require(!attributes.containsKey("EF_RUNTIME"), "'EF_RUNTIME' is irrelevant for 'ADHOC_BF' policy");
+        }
+    }
+
+    private static void checkAttribute(VectorClause clause, VectorOptions options, String name, String value) {
+        switch (name) {
+            case "EF_RUNTIME" -> {
+                require(options.isHnsw() && !clause.isRange(), INVALID_OPTION);
+                require(isPositiveInteger(value), INVALID_VALUE);
+            }
+            case "EPSILON" -> {
+                require(options.isHnsw(), INVALID_OPTION);
+                require(clause.isRange(), "range query attributes were sent for a non-range query");
+                require(Arguments.toDouble(value) > 0, INVALID_VALUE);
+            }
+            case BATCH_SIZE -> {
+                requireHybrid(clause);
+                require(isPositiveInteger(value), INVALID_VALUE);
+            }
+            case POLICY -> {
+                requireHybrid(clause);
+                boolean known = value.equalsIgnoreCase(BRUTE_FORCE) || value.equalsIgnoreCase("BATCHES");
+                require(known, "invalid hybrid policy was given");
+            }
+            default -> require(false, INVALID_OPTION);
+        }
+    }
+
+    private static void requireHybrid(VectorClause clause) {
+        require(clause.isHybrid(), "hybrid query attributes were sent for a non-hybrid query");
+    }
+
+    private static boolean isPositiveInteger(String value) {
+        return value.chars().allMatch(c -> c >= '0' && c <= '9') && Arguments.toDouble(value) > 0;
+    }
+
+    private static void require(boolean condition, String reason) {
+        if (!condition) {
+            throw new CommandError("Error parsing vector similarity parameters: " + reason);
+        }
+    }
+
+    @Override
+    public Neighbors nearest(VectorClause clause, int @Nullable [] candidateIds) {
+        return toArrays(index.vectors(clause.field()).nearest(clause.blob(), clause.k(), candidateIds));
+    }
+
+    @Override
+    public Neighbors within(VectorClause clause) {
+        return toArrays(index.vectors(clause.field()).within(clause.blob(), clause.radius()));
+    }
+
+    private static Neighbors toArrays(List<Neighbor> neighbors) {
+        return new Neighbors(
+                neighbors.stream().mapToInt(Neighbor::documentId).toArray(),
+                neighbors.stream().mapToDouble(Neighbor::distance).toArray());
+    }
+}
