@@ -1,0 +1,194 @@
+package io.clusterjar.search.words;
+
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.Indexes;
+import io.clusterjar.search.index.Posting;
+import io.clusterjar.search.index.WorkBudget;
+import io.clusterjar.search.query.Query;
+import io.clusterjar.search.query.QueryOptions;
+import io.clusterjar.search.schema.Arguments;
+import io.clusterjar.search.schema.FieldMask;
+import io.clusterjar.search.text.Terms;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** One {@code FT.SPELLCHECK} command. A correction scores the share of the documents that contain it. */
+final class SpellCheck {
+    private static final int MAX_DISTANCE = 4;
+
+    private record Correction(String word, double score) {}
+
+    private record Misspelling(String word, List<Correction> corrections) {}
+
+    private final Call call;
+    private final Index index;
+    private final Dictionaries dictionaries;
+    private final QueryOptions options;
+    private final WorkBudget budget = new WorkBudget(WorkBudget.MAX_UNITS);
+    private final Set<String> included = new LinkedHashSet<>();
+    private final Set<String> excluded = new LinkedHashSet<>();
+    private int distance = 1;
+
+    SpellCheck(Call call, Indexes indexes) {
+        this.call = call;
+        index = indexes.require(call, call.args().text(1));
+        dictionaries = indexes.dictionaries();
+        options = new QueryOptions(indexes.config());
+    }
+
+    CallOutcome run() {
+        parseOptions(call.args());
+        options.parse(Args.of(Bytes.latin1("NOSTOPWORDS")), 0);
+        List<Misspelling> misspellings = new ArrayList<>();
+        for (var word : Query.parse(index, call.args().text(2), options).words()) {
+            String text = Terms.lowerCase(word.text());
+            if (!isExcluded(text) && index.postings(text).size() == 0) {
+                misspellings.add(new Misspelling(text, corrections(text, word.fields())));
+            }
+        }
+        if (call.reply().out().version() == 3) {
+            writeMaps(call.reply(), misspellings);
+        } else {
+            writeArrays(call.reply(), misspellings);
+        }
+        return call.reply().done();
+    }
+
+    private void parseOptions(Args args) {
+        int at = 3;
+        while (at < args.count()) {
+            if (args.is(at, "dialect")) {
+                at = options.parse(args, at);
+            } else if (args.is(at, "distance")) {
+                if (at + 1 == args.count()) {
+                    throw new CommandError("DISTANCE arg is given but no DISTANCE comes after");
+                }
+                double given = Arguments.toDouble(args.text(at + 1));
+                distance = (int) given;
+                if (distance != given || distance < 1 || distance > MAX_DISTANCE) {
+                    throw new CommandError("bad distance given, distance must be a natural number between 1 to 4");
+                }
+                at += 2;
+            } else if (args.is(at, "terms")) {
+                parseTerms(args, at);
+                at += 3;
+            } else {
+                throw new CommandError("Unknown argument `" + args.text(at) + "`");
+            }
+        }
+    }
+
+    private void parseTerms(Args args, int at) {
+        if (at + 2 >= args.count()) {
+            throw new CommandError("TERM arg is given but no TERM params comes after");
+        }
+        boolean includes = args.is(at + 1, "include");
+        if (!includes && !args.is(at + 1, "exclude")) {
+            throw new CommandError("bad format, exlude/include operation was not given");
+        }
+        String name = args.text(at + 2);
+        if (dictionaries.words(name).isEmpty()) {
+            throw new CommandError("Dict does not exist: " + name);
+        }
+        (includes ? included : excluded).add(name);
+    }
+
+    private boolean isExcluded(String word) {
+        budget.spend(excluded.size());
+        return excluded.stream().anyMatch(name -> dictionaries.words(name).contains(word));
+    }
+
+    private List<Correction> corrections(String word, FieldMask fields) {
+        int[] typed = EditDistance.codePoints(word);
+        SortedMap<String, Double> scores = new TreeMap<>();
+        for (String term : index.terms().keySet()) {
+            double score = isWord(term) && isNear(typed, term) ? score(term, fields) : 0;
+            if (score > 0) {
+                scores.put(term, score);
+            }
+        }
+        for (String name : included) {
+            for (String term : dictionaries.words(name)) {
+                if (isNear(typed, Terms.lowerCase(term))) {
+                    scores.put(term, score(term, fields));
+                }
+            }
+        }
+        List<Correction> corrections = new ArrayList<>();
+        for (Map.Entry<String, Double> entry : scores.entrySet()) {
+            corrections.add(new Correction(entry.getKey(), entry.getValue()));
+        }
+        corrections.sort(Comparator.comparingDouble(Correction::score).reversed());
+        return corrections;
+    }
+
+    private static boolean isWord(String term) {
+        return !term.isEmpty()
+                && !term.startsWith(Terms.STEM_PREFIX)
+                && !term.startsWith(Terms.PHONETIC_PREFIX)
+                && !term.startsWith(Terms.SYNONYM_PREFIX);
+    }
+
+    private boolean isNear(int[] typed, String term) {
+        budget.spend(16L + term.length());
+        int[] letters = EditDistance.codePoints(term);
+        if (Math.abs(letters.length - typed.length) > distance) {
+            return false;
+        }
+        budget.spend((long) typed.length * letters.length);
+        return EditDistance.between(typed, letters) <= distance;
+    }
+
+    private double score(String term, FieldMask fields) {
+        budget.spend(index.postings(term).size());
+        double documents = 0;
+        for (Posting posting : index.postings(term)) {
+            if (posting.fields().intersects(fields)) {
+                documents++;
+            }
+        }
+        return documents == 0 ? 0 : documents / index.documents().size();
+    }
+
+    private static void writeArrays(Reply reply, List<Misspelling> misspellings) {
+        reply.array(misspellings.size());
+        for (Misspelling misspelling : misspellings) {
+            reply.array(3);
+            reply.status("TERM");
+            reply.bulk(Bytes.latin1(misspelling.word()));
+            reply.array(misspelling.corrections().size());
+            for (Correction correction : misspelling.corrections()) {
+                reply.array(2);
+                reply.dbl(correction.score());
+                reply.bulk(Bytes.latin1(correction.word()));
+            }
+        }
+    }
+
+    private static void writeMaps(Reply reply, List<Misspelling> misspellings) {
+        reply.map(1);
+        reply.status("results");
+        reply.map(misspellings.size());
+        for (Misspelling misspelling : misspellings) {
+            reply.bulk(Bytes.latin1(misspelling.word()));
+            reply.array(misspelling.corrections().size());
+            for (Correction correction : misspelling.corrections()) {
+                reply.map(1);
+                reply.bulk(Bytes.latin1(correction.word()));
+                reply.dbl(correction.score());
+            }
+        }
+    }
+}
