@@ -13,6 +13,10 @@ import io.clusterjar.search.admin.InfoSections;
 import io.clusterjar.search.index.Definitions;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Parameter;
+import io.clusterjar.search.result.SearchCommands;
+import io.clusterjar.search.words.SuggestionCommands;
+import io.clusterjar.search.words.Suggestions;
+import io.clusterjar.search.words.WordCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -57,7 +61,7 @@ public final class SearchModule implements ServerModule {
 
     @Override
     public List<ModuleType> types() {
-        return List.of(Definitions.TYPE);
+        return List.of(Definitions.TYPE, Suggestions.TYPE);
     }
 
     @Override
@@ -75,6 +79,9 @@ public final class SearchModule implements ServerModule {
             indexes = new Indexes(context);
             cursors = index -> 0;
             commands.add(new AdminCommands(indexes, cursors));
+            commands.add(new SearchCommands(indexes));
+            commands.add(new WordCommands(indexes));
+            commands.add(new SuggestionCommands());
         }
 
         @Override

@@ -65,9 +65,11 @@ final class Excerpts {
         List<Fragment> fragments = new ArrayList<>();
         int first = 0;
         for (int i = 1; i <= marks.size(); i++) {
-            if (i == marks.size() || marks.get(i).position() - marks.get(i - 1).position() > Math.max(1, summary.words())) {
+            if (i == marks.size()
+                    || marks.get(i).position() - marks.get(i - 1).position() > Math.max(1, summary.words())) {
                 List<Mark> near = marks.subList(first, i);
-                fragments.add(new Fragment(near, near.stream().map(Mark::term).distinct().count()));
+                fragments.add(new Fragment(
+                        near, near.stream().map(Mark::term).distinct().count()));
                 first = i;
             }
         }
@@ -99,7 +101,8 @@ final class Excerpts {
         return at;
     }
 
-    private static void append(StringBuilder out, String text, int from, int to, List<Mark> marks, @Nullable Tags tags) {
+    private static void append(
+            StringBuilder out, String text, int from, int to, List<Mark> marks, @Nullable Tags tags) {
         int at = from;
         if (tags != null) {
             for (Mark mark : marks) {

@@ -85,7 +85,8 @@ public final class FieldLoader {
                 return true;
             });
         } else if (value instanceof JsonDocument json) {
-            byte[] text = returnsAllMatches ? JsonWriter.toBytes(List.of(json.root())) : JsonWriter.toBytes(json.root());
+            byte[] text =
+                    returnsAllMatches ? JsonWriter.toBytes(List.of(json.root())) : JsonWriter.toBytes(json.root());
             fields.put(ROOT, counted(Datum.of(Bytes.text(text))));
         }
         return fields;

@@ -2,8 +2,8 @@ package io.clusterjar.search.result;
 
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.search.schema.Arguments;
-import java.util.LinkedHashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -70,8 +70,9 @@ final class Highlighter {
     }
 
     private void reserve(int marks, @Nullable Tags tags, @Nullable Summary summary) {
-        long bytesPerMark = (tags == null ? 0L : (long) tags.open().length() + tags.close().length())
-                + (summary == null ? 0 : summary.separator().length());
+        long bytesPerMark =
+                (tags == null ? 0L : (long) tags.open().length() + tags.close().length())
+                        + (summary == null ? 0 : summary.separator().length());
         budget.spend(marks * bytesPerMark);
         call.reserveMemory(marks * bytesPerMark);
     }

@@ -156,7 +156,8 @@ public final class SearchRequest {
         Arguments names = new Arguments(list);
         while (names.hasNext()) {
             String path = names.next(option);
-            String name = names.accept("AS") ? names.nextOr(option + " path AS name - must be accompanied with NAME") : path;
+            String name =
+                    names.accept("AS") ? names.nextOr(option + " path AS name - must be accompanied with NAME") : path;
             fields.putIfAbsent(name, path);
             checkFieldCount(option, fields);
         }

@@ -114,7 +114,8 @@ public final class SuggestionCommands implements CommandGroup {
             } else if (options.accept("MAX")) {
                 max = parseMax(options.nextOr("MAX: " + Arguments.MISSING));
             } else {
-                throw new CommandError("Unrecognized argument: " + options.rest().get(0));
+                throw new CommandError(
+                        "Unrecognized argument: " + options.rest().get(0));
             }
         }
         Suggestions suggestions = call.read(1, Suggestions.class);

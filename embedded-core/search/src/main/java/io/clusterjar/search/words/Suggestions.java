@@ -55,7 +55,8 @@ public final class Suggestions extends ModuleValue {
         Suggestion old = entries.get(key);
         Suggestion entry = old == null
                 ? new Suggestion(text, score, payload)
-                : new Suggestion(text, increments ? old.score() + score : score, payload == null ? old.payload() : payload);
+                : new Suggestion(
+                        text, increments ? old.score() + score : score, payload == null ? old.payload() : payload);
         entries.put(key, entry);
         memoryBytes += sizeBytes(entry) - (old == null ? 0 : sizeBytes(old));
     }
