@@ -71,7 +71,7 @@ final class ShardSearch {
         VectorClause knn = query.knn();
         // The page of a KNN query is known only after the nearest documents of all shards are.
         boolean keepsAll = knn != null && call.clusterEnabled();
-        Smallest<Candidate> best = new Smallest<>(keepsAll ? knn.k() : request.pageEnd(), Ranked.order(request));
+        Smallest<Candidate> best = new Smallest<>(keepsAll ? matches.size() : request.pageEnd(), Ranked.order(request));
         if (keepsAll || request.limit > 0) {
             for (Match match : matches) {
                 best.offer(new Candidate(match, sortKey(match)));
