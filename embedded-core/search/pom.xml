@@ -87,6 +87,77 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- Otherwise, a second build would shade the shaded jar. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <!-- The jar contains the stemmers and Double Metaphone, so users inherit neither library. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relocate-text-analysis</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>org.apache.opennlp:*</include>
+                  <include>commons-codec:*</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>opennlp.tools</pattern>
+                  <shadedPattern>io.clusterjar.search.shaded.opennlp</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.codec</pattern>
+                  <shadedPattern>io.clusterjar.search.shaded.codec</shadedPattern>
+                </relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>org.apache.opennlp:*</artifact>
+                  <includes>
+                    <include>opennlp/tools/stemmer/Stemmer.class</include>
+                    <include>opennlp/tools/stemmer/snowball/*.class</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>commons-codec:*</artifact>
+                  <includes>
+                    <include>org/apache/commons/codec/Encoder.class</include>
+                    <include>org/apache/commons/codec/EncoderException.class</include>
+                    <include>org/apache/commons/codec/StringEncoder.class</include>
+                    <include>org/apache/commons/codec/language/DoubleMetaphone*.class</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>io.clusterjar:clusterjar-search</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <!-- The plugin drops module descriptors. The compiler's has no list of packages, so it stays valid. -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>module-info.class</resource>
+                  <file>${project.build.outputDirectory}/module-info.class</file>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>@{measured} -ea -XX:+UseSerialGC ${test.jit} ${chronicle.flags}</argLine>
