@@ -31,7 +31,7 @@ final class IndexWrites {
     CallOutcome create(Call call, Strictness strictness) {
         Requests.checkForwardedCount(call, 5, Integer.MAX_VALUE);
         checkSize(call.args());
-        if (call.db().index() != 0) {
+        if (call.db().index() != 0 && !call.mustObey()) {
             throw new CommandError("Cannot create index on db != 0");
         }
         String name = call.args().text(1);
@@ -105,6 +105,9 @@ final class IndexWrites {
             throw new CommandError("Unknown argument");
         }
         boolean deletes = option.equals("DD") == hasOption || index.schema().temporarySeconds() > 0;
+        if (deletes && !mustKeep && call.db().index() != 0) {
+            throw new CommandError("Cannot delete the documents of an index from db != 0");
+        }
         indexes.drop(index);
         if (deletes && !mustKeep) {
             deleteDocuments(call, index);

@@ -135,7 +135,23 @@ public final class Shape {
         return !other.isPoint()
                 && !crosses(other)
                 && !hasOutlineOn(Side.OUTSIDE, other, budget)
-                && !other.hasOutlineOn(Side.INSIDE, this, budget);
+                && !other.hasOutlineOn(Side.INSIDE, this, budget)
+                && other.sideOf(innerPoint()) != Side.OUTSIDE; // This polygon could fill a hole exactly.
+    }
+
+    /** Returns a point inside this polygon, on a horizontal line that passes no corner. */
+    private Point innerPoint() {
+        double[] levels = edges.stream().mapToDouble(edge -> edge.from.y).sorted().distinct().limit(2).toArray();
+        if (levels.length < 2) {
+            return edges.get(0).from;
+        }
+        double y = (levels[0] + levels[1]) / 2;
+        double[] crossings = edges.stream()
+                .filter(edge -> (edge.from.y > y) != (edge.to.y > y))
+                .mapToDouble(edge -> edge.from.x + (y - edge.from.y) * (edge.to.x - edge.from.x) / (edge.to.y - edge.from.y))
+                .sorted()
+                .toArray();
+        return crossings.length < 2 ? edges.get(0).from : new Point((crossings[0] + crossings[1]) / 2, y);
     }
 
     private boolean intersects(Shape other) {

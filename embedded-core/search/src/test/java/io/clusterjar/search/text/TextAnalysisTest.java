@@ -1,0 +1,60 @@
+package io.clusterjar.search.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.engine.util.Bytes;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TextAnalysisTest {
+    private final Stemmers stemmers = new Stemmers();
+
+    @ParameterizedTest
+    @CsvSource({"ENGLISH, running, run", "GERMAN, häuser, haus", "FRENCH, chevaux, cheval", "RUSSIAN, книги, книг"})
+    void shouldStemWordsOfEachLanguage(Language language, String word, String stem) {
+        assertThat(stemmers.stem(language, Bytes.toByteString(word))).isEqualTo(Bytes.toByteString(stem));
+    }
+
+    @Test
+    void shouldNotAnalyzeWordWhenTooLong() {
+        String longest = "b".repeat(Terms.MAX_ANALYZED_BYTES - "walking".length()) + "walking";
+
+        assertThat(stemmers.stem(Language.ENGLISH, longest)).endsWith("walk");
+        assertThat(Phonetics.encode(longest)).isNotEmpty();
+        assertThat(stemmers.stem(Language.ENGLISH, "b" + longest)).endsWith("walking");
+        assertThat(Phonetics.encode("b" + longest)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepBytesWhenTextIsNotUtf8() {
+        assertThat(Terms.lowerCase("CAF\u00c9S")).isEqualTo("caf\u00c9s");
+        assertThat(stemmers.stem(Language.ENGLISH, "caf\u00c9s")).isEqualTo("caf\u00c9s");
+    }
+
+    @Test
+    void shouldReportOffsetsOfWordsWithEscapes() {
+        assertThat(Tokenizer.tokenize("The A\\-b, c", StopWords.DEFAULT))
+                .containsExactly(new Token("a-b", 4, 8), new Token("c", 10, 11));
+    }
+
+    @Test
+    void shouldAnalyzeAnyBytesInEveryLanguage() {
+        Random random = new Random(1);
+        String alphabet = Bytes.toByteString("aeinsYy \\-\t\n\0éßıİωσяال😀");
+        for (int round = 0; round < 500; round++) {
+            int from = random.nextInt(alphabet.length());
+            String text = alphabet.substring(from) + alphabet.substring(random.nextInt(from + 1), from);
+            int end = -1;
+            for (Token token : Tokenizer.tokenize(text, StopWords.NONE)) {
+                assertThat(token.start()).isGreaterThan(end);
+                end = token.end();
+                assertThat(Phonetics.encode(token.term())).hasSizeLessThanOrEqualTo(4);
+                for (Language language : Language.values()) {
+                    assertThat(stemmers.stem(language, token.term())).isNotEmpty();
+                }
+            }
+        }
+    }
+}
