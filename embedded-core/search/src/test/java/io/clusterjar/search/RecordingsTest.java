@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 class RecordingsTest {
     private final EmbeddedRedis redis = EmbeddedRedis.builder()
             .version(ServerVersion.REDIS_8_8)
-            .modules(RedisModule.SEARCH)
+            .modules(RedisModule.JSON, RedisModule.SEARCH)
             .config("enable-debug-command", "yes")
             .start();
 

@@ -6,6 +6,7 @@ import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.ValueType;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.json.JsonDocument;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.expression.Expression;
 import io.clusterjar.search.expression.ExpressionException;
@@ -141,7 +142,9 @@ final class Indexer {
 
     private @Nullable Source sourceOf(KeyEntry entry, long nowMs) {
         if (index.schema().onJson()) {
-            return null;
+            return entry.type() == ValueType.MODULE && entry.value() instanceof JsonDocument json
+                    ? new JsonSource(json.root())
+                    : null;
         }
         return entry.type() == ValueType.HASH ? new HashSource((HashValue) entry.value(), nowMs) : null;
     }

@@ -141,14 +141,20 @@ public final class Shape {
 
     /** Returns a point inside this polygon, on a horizontal line that passes no corner. */
     private Point innerPoint() {
-        double[] levels = edges.stream().mapToDouble(edge -> edge.from.y).sorted().distinct().limit(2).toArray();
+        double[] levels = edges.stream()
+                .mapToDouble(edge -> edge.from.y)
+                .sorted()
+                .distinct()
+                .limit(2)
+                .toArray();
         if (levels.length < 2) {
             return edges.get(0).from;
         }
         double y = (levels[0] + levels[1]) / 2;
         double[] crossings = edges.stream()
                 .filter(edge -> (edge.from.y > y) != (edge.to.y > y))
-                .mapToDouble(edge -> edge.from.x + (y - edge.from.y) * (edge.to.x - edge.from.x) / (edge.to.y - edge.from.y))
+                .mapToDouble(
+                        edge -> edge.from.x + (y - edge.from.y) * (edge.to.x - edge.from.x) / (edge.to.y - edge.from.y))
                 .sorted()
                 .toArray();
         return crossings.length < 2 ? edges.get(0).from : new Point((crossings[0] + crossings[1]) / 2, y);

@@ -65,7 +65,8 @@ class AdminCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"~a*, true", "~a:*, true", "%R~?:*, true", "~a:, false", "~a:?, false", "~a:b*, false", "%W~a:*, false"})
+    @CsvSource({"~a*, true", "~a:*, true", "%R~?:*, true", "~a:, false", "~a:?, false", "~a:b*, false", "%W~a:*, false"
+    })
     void shouldListIndexOnlyWhenUserMayReadEveryKeyOfItsPrefix(String pattern, boolean isListed) {
         run("FT.CREATE i PREFIX 1 a: SCHEMA g TAG");
         run("ACL SETUSER reader on >secret +@all " + pattern);

@@ -25,8 +25,8 @@ class IndexMaintenanceTest {
     private static final String CREATE = "FT.CREATE i PREFIX 1 d SCHEMA t TEXT PHONETIC dm:en SORTABLE"
             + " g TAG INDEXMISSING n NUMERIC p GEO v VECTOR FLAT 6 TYPE INT8 DIM 2 DISTANCE_METRIC L2";
 
-    private static final String CREATE_JSON = "FT.CREATE j ON JSON FILTER @n<8 SCHEMA $.t AS t TEXT $.n AS n NUMERIC"
-            + " $.g[*] AS g TAG INDEXMISSING";
+    private static final String CREATE_JSON =
+            "FT.CREATE j ON JSON FILTER @n<8 SCHEMA $.t AS t TEXT $.n AS n NUMERIC" + " $.g[*] AS g TAG INDEXMISSING";
 
     private static final List<String> WRITES = List.of(
             "HSET K t running,foxes,N",
@@ -66,7 +66,8 @@ class IndexMaintenanceTest {
                 if (step % 10 == 0) {
                     redis.clock().advance(Duration.ofMillis(random.nextInt(100)));
                     for (ClusterNode node : redis.nodes()) {
-                        documents += keysOf(node, "i").size() + keysOf(node, "j").size();
+                        documents +=
+                                keysOf(node, "i").size() + keysOf(node, "j").size();
                     }
                 }
             }
@@ -205,11 +206,13 @@ class IndexMaintenanceTest {
 
     @Test
     void shouldMoveDocumentsWhenSlotMigrates() {
-        try (EmbeddedCluster cluster =
-                configure(EmbeddedCluster.builder().masters(2).replicasPerMaster(1)).startStepped(1)) {
+        try (EmbeddedCluster cluster = configure(
+                        EmbeddedCluster.builder().masters(2).replicasPerMaster(1))
+                .startStepped(1)) {
             cluster.masters().forEach(master -> run(master, CREATE.replace("FT.CREATE", "FT._CREATEIFNX")));
             ClusterNode source = cluster.masterOf("d1");
-            ClusterNode target = cluster.masters().get(source.equals(cluster.masters().get(0)) ? 1 : 0);
+            ClusterNode target =
+                    cluster.masters().get(source.equals(cluster.masters().get(0)) ? 1 : 0);
             run(source, "HSET d1 t word");
 
             cluster.reshard("d1").to(target);
