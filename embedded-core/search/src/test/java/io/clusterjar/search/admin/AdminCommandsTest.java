@@ -22,7 +22,7 @@ class AdminCommandsTest {
             .version(ServerVersion.REDIS_8_8)
             .modules(RedisModule.SEARCH)
             .startStepped(1);
-    private final LocalClient client = redis.master().client();
+    private final LocalClient client = redis.initialMaster().client();
 
     @AfterEach
     void stop() {
@@ -71,7 +71,7 @@ class AdminCommandsTest {
         run("FT.CREATE i PREFIX 1 a: SCHEMA g TAG");
         run("ACL SETUSER reader on >secret +@all " + pattern);
 
-        try (LocalClient reader = redis.master().client("reader", "secret")) {
+        try (LocalClient reader = redis.initialMaster().client("reader", "secret")) {
             assertThat(reader.execute("FT._LIST")).isEqualTo(isListed ? List.of("i") : List.of());
         }
     }

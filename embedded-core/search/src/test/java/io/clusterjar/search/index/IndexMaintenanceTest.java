@@ -57,7 +57,7 @@ class IndexMaintenanceTest {
     void shouldEqualRebuiltIndexWhenKeysChangeAtRandom() {
         Random random = new Random(1);
         try (EmbeddedRedis redis = builder().replicas(1).startStepped(1)) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             run(master, CREATE);
             run(master, CREATE_JSON);
             int documents = 0;
@@ -95,7 +95,13 @@ class IndexMaintenanceTest {
     void shouldHideExpiredDataOnReplicaUntilItsClockIsSetBack() {
         try (EmbeddedRedis redis = builder().replicas(1).startStepped(1)) {
             ClusterNode replica = redis.replicas().get(0);
-            run(redis.master(), CREATE, "HSET d1 g a", "EXPIRE d1 100", "HSET d2 g b t x", "HEXPIRE d2 100 FIELDS 1 g");
+            run(
+                    redis.initialMaster(),
+                    CREATE,
+                    "HSET d1 g a",
+                    "EXPIRE d1 100",
+                    "HSET d2 g b t x",
+                    "HEXPIRE d2 100 FIELDS 1 g");
             redis.await().replicated();
 
             Fault skew = replica.clock().skew(Duration.ofSeconds(200));
@@ -111,11 +117,14 @@ class IndexMaintenanceTest {
     @Test
     void shouldRemoveDocumentsWhenKeysAreEvicted() {
         try (EmbeddedRedis redis = builder().startStepped(1)) {
-            run(redis.master(), CREATE, "HSET d1 g a", "HSET d2 g b", "EXPIRE d1 1000");
+            run(redis.initialMaster(), CREATE, "HSET d1 g a", "HSET d2 g b", "EXPIRE d1 1000");
 
-            run(redis.master(), "CONFIG SET maxmemory-policy volatile-ttl maxmemory 1", "CONFIG SET maxmemory 0");
+            run(
+                    redis.initialMaster(),
+                    "CONFIG SET maxmemory-policy volatile-ttl maxmemory 1",
+                    "CONFIG SET maxmemory 0");
 
-            assertThat(keysOf(redis.master(), "i")).containsExactly("d2");
+            assertThat(keysOf(redis.initialMaster(), "i")).containsExactly("d2");
         }
     }
 
@@ -123,7 +132,7 @@ class IndexMaintenanceTest {
     void shouldRestoreDefinitionsWhenReplicaResynchronizes() {
         try (EmbeddedRedis redis = builder().replicas(1).startStepped(1)) {
             ClusterNode replica = redis.replicas().get(0);
-            define(redis.master());
+            define(redis.initialMaster());
 
             replica.restartWithoutData();
             redis.await().converged();
@@ -137,7 +146,7 @@ class IndexMaintenanceTest {
     void shouldRestoreDefinitionsWhenNodeRestarts(String persistence) {
         String appendOnly = persistence.equals("SAVE") ? "no" : "yes";
         try (EmbeddedRedis redis = builder().config("appendonly", appendOnly).startStepped(1)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             define(node);
             if (persistence.equals("SAVE")) {
                 run(node, "SAVE");
@@ -175,8 +184,8 @@ class IndexMaintenanceTest {
     @Test
     void shouldForgetIndexesAndParametersWhenReset() {
         try (EmbeddedRedis redis = builder().replicas(1).startStepped(1)) {
-            define(redis.master());
-            run(redis.master(), "FT.CONFIG SET MINPREFIX 5");
+            define(redis.initialMaster());
+            run(redis.initialMaster(), "FT.CONFIG SET MINPREFIX 5");
 
             redis.reset();
 
@@ -185,30 +194,29 @@ class IndexMaintenanceTest {
                 assertThat(run(node, "FT.DICTDUMP words")).isEqualTo(List.of());
                 assertThat(run(node, "FT.CONFIG GET MINPREFIX")).isEqualTo(List.of(List.of("MINPREFIX", "2")));
             }
-            define(redis.master());
-            assertDefined(redis.master());
+            define(redis.initialMaster());
+            assertDefined(redis.initialMaster());
         }
     }
 
     @Test
     void shouldKeepIndexesWhenAnotherDatabaseIsFlushed() {
         try (EmbeddedRedis redis = builder().startStepped(1);
-                LocalClient other = redis.master().client()) {
-            run(redis.master(), CREATE, "HSET d1 g a");
+                LocalClient other = redis.initialMaster().client()) {
+            run(redis.initialMaster(), CREATE, "HSET d1 g a");
 
             other.execute("SELECT", "1");
             other.execute("HSET", "d2", "g", "b");
             other.execute("FLUSHDB");
 
-            assertThat(keysOf(redis.master(), "i")).containsExactly("d1");
+            assertThat(keysOf(redis.initialMaster(), "i")).containsExactly("d1");
         }
     }
 
     @Test
     void shouldMoveDocumentsWhenSlotMigrates() {
-        try (EmbeddedCluster cluster = configure(
-                        EmbeddedCluster.builder().masters(2).replicasPerMaster(1))
-                .startStepped(1)) {
+        try (EmbeddedCluster cluster =
+                configure(EmbeddedCluster.builder().masters(2).replicas(1)).startStepped(1)) {
             cluster.masters().forEach(master -> run(master, CREATE.replace("FT.CREATE", "FT._CREATEIFNX")));
             ClusterNode source = cluster.masterOf("d1");
             ClusterNode target =
@@ -228,11 +236,11 @@ class IndexMaintenanceTest {
     @Test
     void shouldDropTemporaryIndexWithItsDocumentsWhenIdle() {
         try (EmbeddedRedis redis = builder().replicas(1).startStepped(1)) {
-            run(redis.master(), "FT.CREATE i PREFIX 1 d TEMPORARY 10 SCHEMA g TAG", "HSET d1 g a", "HSET x g a");
+            run(redis.initialMaster(), "FT.CREATE i PREFIX 1 d TEMPORARY 10 SCHEMA g TAG", "HSET d1 g a", "HSET x g a");
             redis.clock().advance(Duration.ofSeconds(8));
-            run(redis.master(), "FT.SEARCH i *");
+            run(redis.initialMaster(), "FT.SEARCH i *");
             redis.clock().advance(Duration.ofSeconds(8));
-            assertThat(run(redis.master(), "FT._LIST")).isEqualTo(List.of("i"));
+            assertThat(run(redis.initialMaster(), "FT._LIST")).isEqualTo(List.of("i"));
 
             redis.clock().advance(Duration.ofSeconds(3));
 
