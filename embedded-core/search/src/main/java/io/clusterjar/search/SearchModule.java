@@ -10,6 +10,7 @@ import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.search.admin.AdminCommands;
 import io.clusterjar.search.admin.CursorCounts;
 import io.clusterjar.search.admin.InfoSections;
+import io.clusterjar.search.aggregate.AggregateCommands;
 import io.clusterjar.search.index.Definitions;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Parameter;
@@ -72,14 +73,17 @@ public final class SearchModule implements ServerModule {
     /** Search on one node. */
     private static final class Instance implements ModuleInstance {
         private final Indexes indexes;
+        private final AggregateCommands aggregates;
         private final CursorCounts cursors;
         private final List<CommandGroup> commands = new ArrayList<>();
 
         Instance(ModuleContext context) {
             indexes = new Indexes(context);
-            cursors = index -> 0;
+            aggregates = new AggregateCommands(indexes, context.timers());
+            cursors = aggregates::cursorCount;
             commands.add(new AdminCommands(indexes, cursors));
             commands.add(new SearchCommands(indexes));
+            commands.add(aggregates);
             commands.add(new WordCommands(indexes));
             commands.add(new SuggestionCommands());
         }
@@ -100,7 +104,13 @@ public final class SearchModule implements ServerModule {
         }
 
         @Override
+        public void reset() {
+            aggregates.clearCursors();
+        }
+
+        @Override
         public void close() {
+            aggregates.clearCursors();
             indexes.closeAll();
         }
     }

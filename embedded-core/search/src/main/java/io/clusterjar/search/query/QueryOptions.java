@@ -70,6 +70,11 @@ public final class QueryOptions {
         return explainScore;
     }
 
+    /** Returns the value of TIMEOUT, or -1 without that option. */
+    public long timeoutMs() {
+        return timeoutMs;
+    }
+
     /** Returns the work that the request may still do. Call it after all options have been parsed. */
     public WorkBudget budget() {
         if (budget == null) {

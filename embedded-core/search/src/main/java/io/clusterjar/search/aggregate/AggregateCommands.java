@@ -1,0 +1,149 @@
+package io.clusterjar.search.aggregate;
+
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandDefinition;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.Indexes;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * FT.AGGREGATE and FT.CURSOR on one node. A cluster calls {@link #parse} and {@link #shard} on every master, and
+ * {@link #finish} on the node of the client.
+ */
+public final class AggregateCommands implements CommandGroup {
+    private enum Command implements CommandDefinition {
+        FT_AGGREGATE,
+        FT_CURSOR
+    }
+
+    private final Indexes indexes;
+    private final Cursors cursors;
+
+    public AggregateCommands(Indexes indexes, Timers timers) {
+        this.indexes = indexes;
+        this.cursors = new Cursors(timers);
+    }
+
+    @Override
+    public CommandDefinition[] definitions() {
+        return Command.values();
+    }
+
+    @Override
+    public CallOutcome run(CommandDefinition definition, Call call) {
+        return switch ((Command) definition) {
+            case FT_AGGREGATE -> {
+                AggregateRequest request = parse(call);
+                yield finish(call, request, List.of(shard(call, request, key -> true)));
+            }
+            case FT_CURSOR -> cursor(call);
+        };
+    }
+
+    /** Parses the arguments of FT.AGGREGATE. */
+    public AggregateRequest parse(Call call) {
+        requireArguments(call.args(), 3, "FT.AGGREGATE");
+        return AggregateRequest.parse(call.args(), 2, indexes.config());
+    }
+
+    /** Matches and loads this node's documents whose keys pass the filter. */
+    public ShardRows shard(Call call, AggregateRequest request, Predicate<byte[]> keyFilter) {
+        return new ShardStep(call, request, indexes.requireForQuery(call, request.indexName())).run(keyFilter);
+    }
+
+    /** Runs the pipeline over the rows of all shards, and replies with its result or the first part of it. */
+    public CallOutcome finish(Call call, AggregateRequest request, List<ShardRows> shards) {
+        Work work = new Work(call, request.options().budget());
+        Pipeline pipeline = new Pipeline(request, shards, work);
+        if (!request.withCursor()) {
+            new Batch(pipeline, indexes.config().maxAggregateResults()).write(call.reply());
+            return call.reply().done();
+        }
+        Index index = indexes.requireForQuery(call, request.indexName());
+        long id = cursors.newId(index, indexes.config().indexCursorLimit(), call.random());
+        return read(call, new Cursor(id, index, request, pipeline, work));
+    }
+
+    /** Returns the number of open cursors of an index. */
+    public int cursorCount(Index index) {
+        return cursors.count(index);
+    }
+
+    /** Deletes every cursor. */
+    public void clearCursors() {
+        cursors.clear();
+    }
+
+    private CallOutcome cursor(Call call) {
+        Args args = call.args();
+        requireArguments(args, 4, "FT.CURSOR");
+        Index index = indexes.require(call, args.text(2));
+        long id = integer(args, 3, "Bad cursor ID");
+        if (args.is(1, "read")) {
+            return resume(call, index, id);
+        } else if (args.is(1, "del")) {
+            return cursors.take(index, id) == null
+                    ? call.reply().error("Cursor does not exist")
+                    : call.reply().ok();
+        } else if (args.is(1, "gc")) {
+            return call.reply().integer(cursors.removeThoseOfDroppedIndexes());
+        }
+        throw new CommandError("Unknown subcommand");
+    }
+
+    private CallOutcome resume(Call call, Index index, long id) {
+        long rows = requestedRows(call.args());
+        Cursor cursor = cursors.take(index, id);
+        if (cursor == null) {
+            throw new CommandError("Cursor not found, id: " + id);
+        }
+        if (rows > 0) {
+            cursor.rowsPerRead = rows;
+        }
+        cursor.work.renew(call, indexes.config().budget(cursor.timeoutMs));
+        return read(call, cursor);
+    }
+
+    /** Returns the COUNT of FT.CURSOR READ, where 0 keeps that of the read before. */
+    private static long requestedRows(Args args) {
+        if (args.count() == 4) {
+            return 0;
+        } else if (!args.is(4, "count") || args.count() > 6) {
+            throw new CommandError("Unknown argument `" + args.text(args.is(4, "count") ? 6 : 4) + "`");
+        }
+        requireArguments(args, 6, "FT.CURSOR");
+        return integer(args, 5, "Bad value for COUNT: `" + args.text(5) + "`");
+    }
+
+    /** Replies with the next rows. The cursor stays open only if the read succeeds and more rows may follow. */
+    private CallOutcome read(Call call, Cursor cursor) {
+        Batch batch = new Batch(cursor.pipeline, cursor.rowsPerRead);
+        call.reply().array(2);
+        batch.write(call.reply());
+        if (batch.isLast()) {
+            return call.reply().integer(0);
+        }
+        cursors.park(cursor);
+        return call.reply().integer(cursor.id);
+    }
+
+    private static long integer(Args args, int index, String error) {
+        if (!Numbers.isLong(args.buffer(), args.offset(index), args.length(index))) {
+            throw new CommandError(error);
+        }
+        return Numbers.parseLong(args.buffer(), args.offset(index), args.length(index));
+    }
+
+    private static void requireArguments(Args args, int count, String command) {
+        if (args.count() < count) {
+            throw new CommandError("ERR wrong number of arguments for '" + command + "' command");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.clusterjar.search.aggregate;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.Reply;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.expression.ExpressionException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The rows of one reply. They are complete before anything is written, so that a failure can still be an error. */
+final class Batch {
+    private final List<List<Map.Entry<String, Datum>>> rows = new ArrayList<>();
+    private final List<String> warnings;
+    private long countAtFirstRow;
+    private final long countAtEnd;
+    private boolean isLast;
+
+    /**
+     * Pulls rows from a pipeline. An expression that fails after the first row ends the result with a warning.
+     *
+     * @throws CommandError if an expression fails earlier, or a limit is exceeded
+     */
+    Batch(Pipeline pipeline, long maxRows) {
+        warnings = new ArrayList<>(pipeline.warnings());
+        pipeline.resetCount();
+        try {
+            while (!isLast && rows.size() < maxRows) {
+                pull(pipeline);
+            }
+        } catch (ExpressionException failure) {
+            if (rows.isEmpty()) {
+                throw new CommandError(failure.text());
+            }
+            warnings.add(failure.text().replace('\r', ' ').replace('\n', ' '));
+            isLast = true;
+        }
+        countAtEnd = pipeline.count();
+    }
+
+    private void pull(Pipeline pipeline) {
+        List<Map.Entry<String, Datum>> row = pipeline.next();
+        if (rows.isEmpty()) {
+            countAtFirstRow = pipeline.count();
+        }
+        if (row == null) {
+            isLast = true;
+        } else {
+            rows.add(row);
+        }
+    }
+
+    /** Returns true if the pipeline has ended. A batch that is exactly full does not detect the end. */
+    boolean isLast() {
+        return isLast;
+    }
+
+    void write(Reply reply) {
+        if (reply.out().version() == 2) {
+            reply.array(1L + rows.size());
+            reply.integer(countAtFirstRow);
+            rows.forEach(row -> writeFields(reply, row));
+            return;
+        }
+        reply.map(5);
+        reply.status("attributes");
+        reply.array(0);
+        reply.status("format");
+        reply.status("STRING");
+        reply.status("results");
+        reply.array(rows.size());
+        for (List<Map.Entry<String, Datum>> row : rows) {
+            reply.map(2);
+            reply.status("extra_attributes");
+            writeFields(reply, row);
+            reply.status("values");
+            reply.array(0);
+        }
+        reply.status("total_results");
+        reply.integer(countAtEnd);
+        reply.status("warning");
+        reply.array(warnings.size());
+        warnings.forEach(reply::status);
+    }
+
+    private static void writeFields(Reply reply, List<Map.Entry<String, Datum>> row) {
+        reply.map(row.size());
+        for (Map.Entry<String, Datum> field : row) {
+            reply.bulk(field.getKey());
+            writeValue(reply, field.getValue());
+        }
+    }
+
+    private static void writeValue(Reply reply, Datum value) {
+        if (value instanceof Datum.Null) {
+            reply.nullBulk();
+        } else if (value instanceof Datum.Items list) {
+            reply.array(list.values().size());
+            list.values().forEach(element -> writeValue(reply, element));
+        } else {
+            reply.bulk(value.text());
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package io.clusterjar.search.aggregate;
+
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.expression.DatumOrder;
+import io.clusterjar.search.vector.Smallest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The final step of an aggregation. Each stage pulls one row at a time from the stage before, so LIMIT and cursors
+ * evaluate no more rows than they need. That is visible: the count in a reply is the number of rows read so far.
+ */
+final class Pipeline {
+    private interface Stage {
+        /** Returns the next row, or null at the end. */
+        @Nullable
+        Row next();
+    }
+
+    private record Numbered(Row row, long number) {}
+
+    private final Work work;
+    private final Map<String, Integer> columnPositions = new LinkedHashMap<>();
+    private final List<String> warnings;
+    private final Stage last;
+    private long count;
+
+    Pipeline(AggregateRequest request, List<ShardRows> shards, Work work) {
+        this.work = work;
+        shards.forEach(shard -> shard.columns().forEach(this::addColumn));
+        warnings = shards.stream()
+                .flatMap(shard -> shard.warnings().stream())
+                .distinct()
+                .toList();
+        Stage stage = source(shards, request.countsAll());
+        for (Step step : request.steps()) {
+            stage = append(stage, step);
+        }
+        last = stage;
+    }
+
+    /** Returns the fields of the next row in the order of the columns, or null at the end. */
+    @Nullable
+    List<Map.Entry<String, Datum>> next() {
+        Row row = last.next();
+        if (row == null) {
+            return null;
+        }
+        row.fields().values().forEach(work::read);
+        List<Map.Entry<String, Datum>> fields = new ArrayList<>(row.fields().entrySet());
+        fields.sort(Comparator.comparingInt(field -> columnPositions.getOrDefault(field.getKey(), 0)));
+        return fields;
+    }
+
+    /** Returns the documents read since the last reset, or the number of groups once GROUPBY has formed them. */
+    long count() {
+        return count;
+    }
+
+    void resetCount() {
+        count = 0;
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    private void addColumn(String name) {
+        columnPositions.putIfAbsent(name, columnPositions.size());
+    }
+
+    private Stage source(List<ShardRows> shards, boolean countsAll) {
+        List<ShardRows.Document> merged = new ArrayList<>();
+        shards.forEach(shard -> merged.addAll(shard.rows()));
+        long nearest = shards.stream().mapToLong(ShardRows::nearest).max().orElse(-1);
+        if (nearest >= 0) {
+            merged.sort(Comparator.comparingDouble(ShardRows.Document::distance));
+            merged.subList((int) Math.min(nearest, merged.size()), merged.size())
+                    .clear();
+        }
+        Queue<ShardRows.Document> documents = new ArrayDeque<>(merged);
+        Stage source = () -> {
+            ShardRows.Document document = documents.poll();
+            if (document == null) {
+                return null;
+            }
+            count++;
+            work.allocate(
+                    Work.ROW_BYTES + (long) Work.ENTRY_BYTES * document.fields().size());
+            return new Row(new LinkedHashMap<>(document.fields()), document.terms());
+        };
+        return nearest >= 0 || countsAll ? deferred(() -> drain(source)) : source;
+    }
+
+    private Stage append(Stage input, Step step) {
+        if (step instanceof Step.Apply apply) {
+            return () -> apply(input.next(), apply);
+        } else if (step instanceof Step.Filter filter) {
+            return () -> nextAccepted(input, filter);
+        } else if (step instanceof Step.Group group) {
+            return deferred(() -> group(input, group));
+        } else if (step instanceof Step.Arrange arrange) {
+            if (arrange.count() == 0) {
+                return deferred(() -> drain(input).subList(0, 0));
+            }
+            return new Page(arrange.sorted() ? deferred(() -> sort(input, arrange)) : input, arrange);
+        }
+        return input; // The shards have done every LOAD.
+    }
+
+    private @Nullable Row apply(@Nullable Row row, Step.Apply step) {
+        if (row != null) {
+            Datum value = step.expression().evaluate(row, work::spend);
+            work.allocate(value.sizeBytes());
+            row.fields().put(step.name(), value);
+        }
+        return row;
+    }
+
+    private @Nullable Row nextAccepted(Stage input, Step.Filter step) {
+        for (Row row = input.next(); row != null; row = input.next()) {
+            work.operate();
+            if (step.expression().evaluate(row, work::spend).isTrue()) {
+                return row;
+            }
+        }
+        return null;
+    }
+
+    private List<Row> group(Stage input, Step.Group step) {
+        Grouper grouper = new Grouper(step, work);
+        for (Row row = input.next(); row != null; row = input.next()) {
+            grouper.add(row);
+        }
+        List<Row> groups = grouper.rows();
+        count = groups.size();
+        return groups;
+    }
+
+    private List<Row> sort(Stage input, Step.Arrange step) {
+        Smallest<Numbered> first = new Smallest<>(step.offset() + step.count(), (a, b) -> compare(a, b, step.keys()));
+        long number = 0;
+        for (Row row = input.next(); row != null; row = input.next()) {
+            first.offer(new Numbered(row, number++));
+        }
+        return first.sorted().stream().map(Numbered::row).toList();
+    }
+
+    /** Absent values sort last in both directions. Ties keep their order, reversed if the last key descends. */
+    private int compare(Numbered left, Numbered right, List<Step.SortKey> keys) {
+        int direction = 1;
+        for (Step.SortKey key : keys) {
+            direction = key.descending() ? -1 : 1;
+            Datum a = left.row().property(key.property());
+            Datum b = right.row().property(key.property());
+            work.read(a == null ? Datum.NULL : a);
+            int order = a == null || b == null
+                    ? Boolean.compare(a == null, b == null)
+                    : direction * DatumOrder.compare(a, b);
+            if (order != 0) {
+                return order;
+            }
+        }
+        return direction * Long.compare(left.number(), right.number());
+    }
+
+    private static List<Row> drain(Stage input) {
+        List<Row> rows = new ArrayList<>();
+        for (Row row = input.next(); row != null; row = input.next()) {
+            rows.add(row);
+        }
+        return rows;
+    }
+
+    /** Returns a stage that computes all of its rows when the first is pulled. */
+    private static Stage deferred(Supplier<List<Row>> computation) {
+        return new Stage() {
+            private @Nullable Queue<Row> rows;
+
+            @Override
+            public @Nullable Row next() {
+                if (rows == null) {
+                    rows = new ArrayDeque<>(computation.get());
+                }
+                return rows.poll();
+            }
+        };
+    }
+
+    /** The stage of LIMIT. */
+    private static final class Page implements Stage {
+        private final Stage input;
+        private long toSkip;
+        private long toPass;
+
+        Page(Stage input, Step.Arrange step) {
+            this.input = input;
+            this.toSkip = step.offset();
+            this.toPass = step.count();
+        }
+
+        @Override
+        public @Nullable Row next() {
+            while (toSkip > 0 && input.next() != null) {
+                toSkip--;
+            }
+            if (toPass == 0) {
+                return null;
+            }
+            toPass--;
+            return input.next();
+        }
+    }
+}

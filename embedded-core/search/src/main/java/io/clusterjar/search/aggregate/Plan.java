@@ -1,0 +1,144 @@
+package io.clusterjar.search.aggregate;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.expression.Expression;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.FieldOption;
+import io.clusterjar.search.schema.Schema;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Resolves the properties of a request against a schema: what a shard reads from each document, and in which order
+ * a reply shows the columns.
+ *
+ * <p>Before the first GROUPBY, every step can use sortable fields. GROUPBY and SORTBY also load other fields of the
+ * schema. After it, only the columns of the groups exist.
+ */
+final class Plan {
+    static final String SCORE = "__score";
+
+    private final Schema schema;
+    private final Set<String> columns = new LinkedHashSet<>();
+    private final Map<String, String> loads = new LinkedHashMap<>();
+    private final List<Field> sortables = new ArrayList<>();
+    private boolean loadsAll;
+    private boolean readsTerms;
+    private boolean grouped;
+
+    /** Throws {@link CommandError} if a step uses a property that it cannot see. */
+    Plan(AggregateRequest request, Schema schema, List<String> distanceNames) {
+        this.schema = schema;
+        columns.addAll(distanceNames);
+        if (request.addsScores()) {
+            columns.add(SCORE);
+        }
+        request.steps().forEach(this::resolve);
+    }
+
+    /** Returns the columns of the last step, without those that only {@code LOAD *} finds. */
+    Set<String> columns() {
+        return columns;
+    }
+
+    /** Returns the fields or paths to read from the key, by column. */
+    Map<String, String> loads() {
+        return loads;
+    }
+
+    /** Returns the fields whose values come from the index. */
+    List<Field> sortables() {
+        return sortables;
+    }
+
+    boolean loadsAll() {
+        return loadsAll;
+    }
+
+    boolean isGrouped() {
+        return grouped;
+    }
+
+    boolean readsTerms() {
+        return readsTerms;
+    }
+
+    private void resolve(Step step) {
+        if (step instanceof Step.Load load) {
+            requireDocuments();
+            for (Step.Source source : load.sources()) {
+                columns.add(source.name());
+                loads.putIfAbsent(source.name(), source.path());
+            }
+        } else if (step instanceof Step.LoadAll) {
+            requireDocuments();
+            loadsAll = true;
+        } else if (step instanceof Step.Apply apply) {
+            resolveExpression(apply.expression());
+            columns.add(apply.name());
+        } else if (step instanceof Step.Filter filter) {
+            resolveExpression(filter.expression());
+        } else if (step instanceof Step.Group group) {
+            resolveGroup(group);
+        } else if (step instanceof Step.Arrange arrange) {
+            for (Step.SortKey key : arrange.keys()) {
+                require(key.property(), true, "Property `" + key.property() + "` not loaded nor in schema");
+            }
+        }
+    }
+
+    private void requireDocuments() {
+        if (grouped) {
+            throw new CommandError("LOAD cannot be applied after projectors or reducers");
+        }
+    }
+
+    private void resolveExpression(Expression expression) {
+        readsTerms |= expression.readsMatchedTerms();
+        for (String property : expression.properties()) {
+            require(property, loadsAll, "Property `" + property + "` not loaded nor in pipeline");
+        }
+    }
+
+    private void resolveGroup(Step.Group group) {
+        Set<String> results = new LinkedHashSet<>();
+        for (String key : group.keys()) {
+            require(key, true, "No such property `" + key + "`");
+            addOnce(results, key);
+        }
+        for (Reducer reducer : group.reducers()) {
+            for (String input : reducer.inputs()) {
+                require(input, true, "Property is not present in document or pipeline: `" + input + "`");
+            }
+            addOnce(results, reducer.name());
+        }
+        grouped = true;
+        columns.clear();
+        columns.addAll(results);
+    }
+
+    private static void addOnce(Set<String> names, String name) {
+        if (!names.add(name)) {
+            throw new CommandError("Property `" + name + "` specified more than once");
+        }
+    }
+
+    private void require(String property, boolean mayLoad, String error) {
+        if (columns.contains(property)) {
+            return;
+        }
+        Field field = grouped ? null : schema.field(property);
+        if (field != null && field.has(FieldOption.SORTABLE) && !loadsAll) {
+            sortables.add(field);
+        } else if (field != null && mayLoad) {
+            loads.put(property, property);
+        } else {
+            throw new CommandError(error);
+        }
+        columns.add(property);
+    }
+}

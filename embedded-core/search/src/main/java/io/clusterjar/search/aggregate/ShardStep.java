@@ -1,0 +1,101 @@
+package io.clusterjar.search.aggregate;
+
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.index.Document;
+import io.clusterjar.search.index.Index;
+import io.clusterjar.search.query.Match;
+import io.clusterjar.search.query.Query;
+import io.clusterjar.search.query.VectorClause;
+import io.clusterjar.search.result.FieldLoader;
+import io.clusterjar.search.result.VectorQueries;
+import io.clusterjar.search.schema.Field;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the query of an aggregation on this node, and copies what the pipeline needs from each matching document. */
+final class ShardStep {
+    private final AggregateRequest request;
+    private final Index index;
+    private final Query query;
+    private final Plan plan;
+    private final FieldLoader loader;
+    private final Work work;
+
+    ShardStep(Call call, AggregateRequest request, Index index) {
+        this.request = request;
+        this.index = index;
+        query = Query.parse(index, request.query(), request.options());
+        plan = new Plan(request, index.schema(), query.distanceNames());
+        loader = new FieldLoader(call, index, request.options().dialect());
+        work = new Work(call, request.options().budget());
+    }
+
+    ShardRows run(Predicate<byte[]> keyFilter) {
+        VectorClause knn = query.knn();
+        Set<String> columns = new LinkedHashSet<>(plan.columns());
+        List<ShardRows.Document> rows = new ArrayList<>();
+        Predicate<Document> isVisible = document -> keyFilter.test(Bytes.latin1(document.key()));
+        for (Match match : query.run(new VectorQueries(index), request.addsScores(), isVisible)) {
+            Map<String, Datum> fields = fields(match);
+            if (plan.loadsAll() && !plan.isGrouped()) {
+                columns.addAll(fields.keySet());
+            }
+            List<String> terms = plan.readsTerms() ? terms(match) : List.of();
+            double distance = knn == null ? 0 : match.distances().getOrDefault(knn.distanceName(), 0.0);
+            rows.add(new ShardRows.Document(fields, terms, distance));
+        }
+        return new ShardRows(List.copyOf(columns), knn == null ? -1 : knn.k(), rows, query.warnings());
+    }
+
+    private Map<String, Datum> fields(Match match) {
+        work.allocate(Work.ROW_BYTES);
+        Document document = match.document();
+        Map<String, Datum> fields = new LinkedHashMap<>();
+        for (String name : query.distanceNames()) {
+            put(fields, name, distance(match, name));
+        }
+        if (request.addsScores()) {
+            put(fields, Plan.SCORE, Datum.of(match.score()));
+        }
+        plan.loads().forEach((name, path) -> put(fields, name, load(match, path)));
+        if (plan.loadsAll()) {
+            loader.loadAll(document).forEach((name, value) -> put(fields, name, value));
+        }
+        for (Field field : plan.sortables()) {
+            put(fields, field.name(), loader.sortable(document, field));
+        }
+        return fields;
+    }
+
+    private List<String> terms(Match match) {
+        List<String> terms = List.copyOf(match.terms());
+        work.allocate((long) Long.BYTES * terms.size());
+        return terms;
+    }
+
+    private @Nullable Datum load(Match match, String path) {
+        Datum distance = distance(match, path);
+        return distance != null ? distance : loader.load(match.document(), path);
+    }
+
+    private static @Nullable Datum distance(Match match, String name) {
+        Double distance = match.distances().get(name);
+        return distance == null ? null : Datum.of(distance);
+    }
+
+    private void put(Map<String, Datum> fields, String name, @Nullable Datum value) {
+        work.operate();
+        if (value != null) {
+            work.allocate(value.sizeBytes());
+            fields.putIfAbsent(name, value);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.clusterjar.search.aggregate;
+
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.MemoryBudget;
+import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.index.WorkBudget;
+
+/** Charges an aggregation's steps and memory to the command that runs it. Each read of a cursor has new budgets. */
+final class Work {
+    /** The estimated heap of an empty row. */
+    static final int ROW_BYTES = 160;
+
+    /** The estimated heap of one entry in a row or a reducer. */
+    static final int ENTRY_BYTES = 48;
+
+    private static final int UNITS_PER_OPERATION = 8;
+    private static final int BYTES_PER_UNIT = 16;
+
+    private final RandomSource random;
+    private WorkBudget steps;
+    private MemoryBudget memory;
+
+    Work(Call call, WorkBudget steps) {
+        this.random = call.random();
+        this.steps = steps;
+        this.memory = MemoryBudget.forReply(call, null);
+    }
+
+    void renew(Call call, WorkBudget newSteps) {
+        steps = newSteps;
+        memory = MemoryBudget.forReply(call, null);
+    }
+
+    RandomSource random() {
+        return random;
+    }
+
+    void spend(long units) {
+        steps.spend(units);
+    }
+
+    /** Charges one operation on one row. */
+    void operate() {
+        steps.spend(UNITS_PER_OPERATION);
+    }
+
+    /** Charges one pass over a value. */
+    void read(Datum value) {
+        steps.spend(UNITS_PER_OPERATION + value.sizeBytes() / BYTES_PER_UNIT);
+    }
+
+    void allocate(long bytes) {
+        steps.spend(UNITS_PER_OPERATION + bytes / BYTES_PER_UNIT);
+        memory.add((int) Math.min(bytes, Integer.MAX_VALUE / 2));
+    }
+}
