@@ -6,11 +6,13 @@ import io.clusterjar.engine.module.KeyspaceListener;
 import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.module.ModuleInstance;
 import io.clusterjar.engine.module.ServerModule;
+import io.clusterjar.engine.module.Shards;
 import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.search.admin.AdminCommands;
 import io.clusterjar.search.admin.CursorCounts;
 import io.clusterjar.search.admin.InfoSections;
 import io.clusterjar.search.aggregate.AggregateCommands;
+import io.clusterjar.search.cluster.ClusterCommands;
 import io.clusterjar.search.index.Definitions;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Parameter;
@@ -86,6 +88,10 @@ public final class SearchModule implements ServerModule {
             commands.add(aggregates);
             commands.add(new WordCommands(indexes));
             commands.add(new SuggestionCommands());
+            Shards shards = context.shards();
+            if (shards != null) {
+                commands.replaceAll(group -> new ClusterCommands(group, indexes, shards));
+            }
         }
 
         @Override

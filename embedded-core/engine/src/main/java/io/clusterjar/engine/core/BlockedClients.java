@@ -211,7 +211,7 @@ public final class BlockedClients implements KeyListener {
         dispatcher.replyToBlocked(state, () -> reply.accept(new Reply(client.out)));
     }
 
-    /** Unblocks a parked client with the last part of its command, which must not look up or change keys. */
+    /** Unblocks a parked client with the last part of its command, which must not write. */
     public void resumeCall(Connection client, Consumer<Call> rest) {
         BlockingState state = client.blocking;
         if (state != null && state.cause == BlockingState.Cause.PARKED) {

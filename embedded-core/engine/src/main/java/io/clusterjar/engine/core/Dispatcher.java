@@ -607,6 +607,7 @@ public final class Dispatcher {
         EngineCall call = nextCall(state.client.caller, command, Objects.requireNonNull(state.args), true);
         RespWriter out = state.client.out;
         int start = out.length();
+        depth++;
         call.begin(false);
         try {
             rest.accept(call);
@@ -617,7 +618,10 @@ public final class Dispatcher {
             out.truncate(start);
             env.memory().await();
             out.error(CommandError.outOfMemory().text());
+        } finally {
+            depth--;
         }
+        propagate(call, true); // a lookup may have expired keys
     }
 
     /** Writes and counts an error reply outside any command. */

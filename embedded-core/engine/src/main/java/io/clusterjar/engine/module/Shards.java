@@ -26,7 +26,7 @@ public interface Shards {
     /** Combines the replies of the steps, which are in RESP2. */
     @FunctionalInterface
     interface Merger {
-        /** Replies to the client. It must neither look up nor change keys, and it cannot block. */
+        /** Replies to the client. It must not write, and it cannot block. */
         CallOutcome reply(Call call, List<RespValue> replies);
     }
 

@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 
 /** The commands that create, change, describe and drop indexes. */
@@ -52,5 +53,15 @@ public final class AdminCommands implements CommandGroup {
             case FT_ADD, FT_DEL, _FT_SAFEADD, FT_HYBRID, SEARCH_CLUSTERSET, SEARCH_CLUSTERINFO, SEARCH_CLUSTERREFRESH ->
                 throw new CommandError("ERR " + Requests.name(call) + " is not supported by clusterjar");
         };
+    }
+
+    /** Checks an {@code FT.INFO} request and returns its index. */
+    public Index infoSubject(Call call) {
+        return info.subject(call);
+    }
+
+    /** Replies to {@code FT.INFO} with the totals of a cluster. */
+    public CallOutcome info(Call call, IndexStatistics totals) {
+        return info.write(call, info.subject(call), totals);
     }
 }

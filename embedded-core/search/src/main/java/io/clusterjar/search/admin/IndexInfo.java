@@ -5,7 +5,6 @@ import static io.clusterjar.search.admin.IndexSizes.toMegabytes;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.search.index.Index;
-import io.clusterjar.search.index.IndexErrors;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldOption;
@@ -32,8 +31,16 @@ final class IndexInfo {
     }
 
     CallOutcome run(Call call) {
+        Index index = subject(call);
+        return write(call, index, IndexStatistics.of(index));
+    }
+
+    Index subject(Call call) {
         Requests.checkCount(call, 2, 2);
-        Index index = indexes.require(call, call.args().text(1));
+        return indexes.require(call, call.args().text(1));
+    }
+
+    CallOutcome write(Call call, Index index, IndexStatistics totals) {
         Schema schema = index.schema();
         Report report = new Report()
                 .status("index_name", index.name())
@@ -42,8 +49,8 @@ final class IndexInfo {
                 .reports(
                         "attributes",
                         schema.fields().stream().map(IndexInfo::attribute).toList());
-        addSizes(index, report);
-        report.integer("hash_indexing_failures", index.errors().count())
+        addSizes(totals, report);
+        report.integer("hash_indexing_failures", totals.failures().count())
                 .number("total_indexing_time", 0)
                 .integer("indexing", 0)
                 .number("percent_indexed", 1)
@@ -55,11 +62,11 @@ final class IndexInfo {
             report.bulks("stopwords_list", schema.stopWords().words());
         }
         report.report("dialect_stats", dialects(index))
-                .report("Index Errors", errors(index.errors()).status("background indexing status", "OK"))
+                .report("Index Errors", errors(totals.failures()).status("background indexing status", "OK"))
                 .reports(
                         "field statistics",
                         schema.fields().stream()
-                                .map(field -> statistics(index, field))
+                                .map(field -> statistics(index, field, totals))
                                 .toList())
                 .write(call.reply());
         return call.reply().done();
@@ -123,16 +130,16 @@ final class IndexInfo {
         }
     }
 
-    private static void addSizes(Index index, Report report) {
-        IndexSizes sizes = IndexSizes.of(index);
-        int documents = index.documents().size();
+    private static void addSizes(IndexStatistics totals, Report report) {
+        IndexSizes sizes = totals.sizes();
+        long documents = totals.documents();
         report.integer("num_docs", documents)
-                .integer("max_doc_id", index.maxDocumentId())
-                .integer("num_terms", index.terms().size())
-                .integer("num_records", index.recordCount())
+                .integer("max_doc_id", totals.maxDocumentId())
+                .integer("num_terms", totals.terms())
+                .integer("num_records", totals.records())
                 .number("inverted_sz_mb", toMegabytes(sizes.records()))
                 .number("vector_index_sz_mb", toMegabytes(sizes.vectors()))
-                .integer("total_inverted_index_blocks", index.terms().size())
+                .integer("total_inverted_index_blocks", totals.terms())
                 .number("offset_vectors_sz_mb", toMegabytes(sizes.positions()))
                 .number("doc_table_size_mb", toMegabytes(sizes.documents()))
                 .number("sortable_values_size_mb", toMegabytes(sizes.sortValues()))
@@ -141,10 +148,10 @@ final class IndexInfo {
                 .number("text_overhead_sz_mb", toMegabytes(sizes.terms()))
                 .number("total_index_memory_sz_mb", toMegabytes(sizes.total()))
                 .number("geoshapes_sz_mb", toMegabytes(sizes.shapes()))
-                .number("records_per_doc_avg", (double) index.recordCount() / documents)
-                .number("bytes_per_record_avg", (double) sizes.records() / index.recordCount())
-                .number("offsets_per_term_avg", (double) index.positionCount() / index.recordCount())
-                .number("offset_bits_per_record_avg", (double) Byte.SIZE * sizes.positions() / index.positionCount());
+                .number("records_per_doc_avg", (double) totals.records() / documents)
+                .number("bytes_per_record_avg", (double) sizes.records() / totals.records())
+                .number("offsets_per_term_avg", (double) totals.positions() / totals.records())
+                .number("offset_bits_per_record_avg", (double) Byte.SIZE * sizes.positions() / totals.positions());
     }
 
     private static Report garbageCollection() {
@@ -176,15 +183,17 @@ final class IndexInfo {
         return report;
     }
 
-    private static Report errors(IndexErrors errors) {
+    private static Report errors(IndexStatistics.Failures errors) {
         return new Report()
                 .integer("indexing failures", errors.count())
                 .status("last indexing error", errors.lastMessage())
                 .bulk("last indexing error key", errors.lastKey());
     }
 
-    private static Report statistics(Index index, Field field) {
-        Report report = names(field).report("Index Errors", errors(index.errors(field)));
+    private static Report statistics(Index index, Field field, IndexStatistics totals) {
+        IndexStatistics.Failures failures =
+                totals.fieldFailures().getOrDefault(field.name(), IndexStatistics.Failures.of(index.errors(field)));
+        Report report = names(field).report("Index Errors", errors(failures));
         if (field.type() == FieldType.VECTOR) {
             report.integer("memory", index.vectors(field).memoryBytes()).integer("marked_deleted", 0);
         }

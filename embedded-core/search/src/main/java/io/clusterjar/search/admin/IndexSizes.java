@@ -6,7 +6,7 @@ import io.clusterjar.search.schema.FieldOption;
 import io.clusterjar.search.schema.FieldType;
 
 /** Estimates of the heap that the parts of an index use, in bytes. They follow from counts, not from measurements. */
-record IndexSizes(
+public record IndexSizes(
         long records,
         long positions,
         long vectors,
@@ -46,6 +46,19 @@ record IndexSizes(
                 tags * LIST_BYTES,
                 (long) index.terms().size() * LIST_BYTES,
                 shapes * SHAPE_BYTES);
+    }
+
+    IndexSizes plus(IndexSizes other) {
+        return new IndexSizes(
+                records + other.records,
+                positions + other.positions,
+                vectors + other.vectors,
+                documents + other.documents,
+                keys + other.keys,
+                sortValues + other.sortValues,
+                tags + other.tags,
+                terms + other.terms,
+                shapes + other.shapes);
     }
 
     long total() {

@@ -1,9 +1,7 @@
 package io.clusterjar.search.words;
 
 import io.clusterjar.engine.command.Call;
-import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.index.Index;
@@ -16,10 +14,8 @@ import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.schema.FieldMask;
 import io.clusterjar.search.text.Terms;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,10 +23,6 @@ import java.util.TreeMap;
 /** One {@code FT.SPELLCHECK} command. A correction scores the share of the documents that contain it. */
 final class SpellCheck {
     private static final int MAX_DISTANCE = 4;
-
-    private record Correction(String word, double score) {}
-
-    private record Misspelling(String word, List<Correction> corrections) {}
 
     private final Call call;
     private final Index index;
@@ -48,22 +40,17 @@ final class SpellCheck {
         options = new QueryOptions(indexes.config());
     }
 
-    CallOutcome run() {
+    List<Misspelling> run() {
         parseOptions(call.args());
         options.parse(Args.of(Bytes.latin1("NOSTOPWORDS")), 0);
         List<Misspelling> misspellings = new ArrayList<>();
         for (var word : Query.parse(index, call.args().text(2), options).words()) {
             String text = Terms.lowerCase(word.text());
             if (!isExcluded(text) && index.postings(text).size() == 0) {
-                misspellings.add(new Misspelling(text, corrections(text, word.fields())));
+                misspellings.add(Misspelling.of(text, corrections(text, word.fields())));
             }
         }
-        if (call.reply().out().version() == 3) {
-            writeMaps(call.reply(), misspellings);
-        } else {
-            writeArrays(call.reply(), misspellings);
-        }
-        return call.reply().done();
+        return misspellings;
     }
 
     private void parseOptions(Args args) {
@@ -110,7 +97,7 @@ final class SpellCheck {
         return excluded.stream().anyMatch(name -> dictionaries.words(name).contains(word));
     }
 
-    private List<Correction> corrections(String word, FieldMask fields) {
+    private SortedMap<String, Double> corrections(String word, FieldMask fields) {
         int[] typed = EditDistance.codePoints(word);
         SortedMap<String, Double> scores = new TreeMap<>();
         for (String term : index.terms().keySet()) {
@@ -126,12 +113,7 @@ final class SpellCheck {
                 }
             }
         }
-        List<Correction> corrections = new ArrayList<>();
-        for (Map.Entry<String, Double> entry : scores.entrySet()) {
-            corrections.add(new Correction(entry.getKey(), entry.getValue()));
-        }
-        corrections.sort(Comparator.comparingDouble(Correction::score).reversed());
-        return corrections;
+        return scores;
     }
 
     private static boolean isWord(String term) {
@@ -160,35 +142,5 @@ final class SpellCheck {
             }
         }
         return documents == 0 ? 0 : documents / index.documents().size();
-    }
-
-    private static void writeArrays(Reply reply, List<Misspelling> misspellings) {
-        reply.array(misspellings.size());
-        for (Misspelling misspelling : misspellings) {
-            reply.array(3);
-            reply.status("TERM");
-            reply.bulk(Bytes.latin1(misspelling.word()));
-            reply.array(misspelling.corrections().size());
-            for (Correction correction : misspelling.corrections()) {
-                reply.array(2);
-                reply.dbl(correction.score());
-                reply.bulk(Bytes.latin1(correction.word()));
-            }
-        }
-    }
-
-    private static void writeMaps(Reply reply, List<Misspelling> misspellings) {
-        reply.map(1);
-        reply.status("results");
-        reply.map(misspellings.size());
-        for (Misspelling misspelling : misspellings) {
-            reply.bulk(Bytes.latin1(misspelling.word()));
-            reply.array(misspelling.corrections().size());
-            for (Correction correction : misspelling.corrections()) {
-                reply.map(1);
-                reply.bulk(Bytes.latin1(correction.word()));
-                reply.dbl(correction.score());
-            }
-        }
     }
 }

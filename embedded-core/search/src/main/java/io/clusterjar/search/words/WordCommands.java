@@ -51,11 +51,14 @@ public final class WordCommands implements CommandGroup {
             case FT_DICTADD, _FT_DICTADD -> changeDictionary(call, "_FT.DICTADD", true);
             case FT_DICTDEL, _FT_DICTDEL -> changeDictionary(call, "_FT.DICTDEL", false);
             case FT_DICTDUMP -> dumpDictionary(call);
-            case FT_SPELLCHECK -> {
-                Arity.check(call, "FT.SPELLCHECK", 3, ANY);
-                yield new SpellCheck(call, indexes).run();
-            }
+            case FT_SPELLCHECK -> Misspelling.reply(call.reply(), spellCheck(call));
         };
+    }
+
+    /** Runs {@code FT.SPELLCHECK} against this node's documents, without a reply. */
+    public List<Misspelling> spellCheck(Call call) {
+        Arity.check(call, "FT.SPELLCHECK", 3, ANY);
+        return new SpellCheck(call, indexes).run();
     }
 
     private CallOutcome updateSynonyms(Call call) {

@@ -170,6 +170,9 @@ final class FanOut {
             }
         }
         boolean firstRead = kind == Kind.READ && !supplementing;
+        if (firstRead) {
+            dropHandedOverSlots(replies);
+        }
         List<Step> supplements = firstRead ? supplements(replies) : List.of();
         if (supplements == null || (firstRead && !coverEachSlotOnce(replies))) {
             retry = engine.env().timers().after(retryMs, this::restart);
@@ -191,6 +194,23 @@ final class FanOut {
             fail(ClusterShards.CLUSTER_DOWN);
         } else {
             send(first);
+        }
+    }
+
+    /** Removes the slots from a source's reply that have lost all their keys and that the target already claims. */
+    private static void dropHandedOverSlots(List<StepReply> replies) {
+        for (StepReply source : replies) {
+            for (StepReply.Migration migration : List.copyOf(source.migrations())) {
+                int slot = migration.slot();
+                if (migration.keys().isEmpty()
+                        && replies.stream()
+                                        .filter(reply -> reply.slots().get(slot))
+                                        .count()
+                                > 1) {
+                    source.slots().clear(slot);
+                    source.migrations().remove(migration);
+                }
+            }
         }
     }
 

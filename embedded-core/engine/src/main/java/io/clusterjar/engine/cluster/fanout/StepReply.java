@@ -2,6 +2,7 @@ package io.clusterjar.engine.cluster.fanout;
 
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.Slots;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ record StepReply(SlotSet slots, List<Migration> migrations, RespValue result) {
             List<RespValue> fields = elements(entry);
             if (fields.size() != 3
                     || !(fields.get(0) instanceof RespValue.Int slot)
+                    || slot.value() < 0
+                    || slot.value() >= Slots.COUNT
                     || !(fields.get(1) instanceof RespValue.Bulk target)) {
                 return null;
             }

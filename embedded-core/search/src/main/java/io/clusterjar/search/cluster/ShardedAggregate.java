@@ -1,0 +1,45 @@
+package io.clusterjar.search.cluster;
+
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.module.Shards;
+import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.search.aggregate.AggregateCommands;
+import io.clusterjar.search.aggregate.AggregateRequest;
+import io.clusterjar.search.aggregate.ShardRows;
+import io.clusterjar.search.index.Indexes;
+
+/** {@code FT.AGGREGATE} on all shards. They load the rows; the receiving node runs the pipeline and has the cursor. */
+record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements ShardedRead {
+    @Override
+    public Shards.Merger begin(Call call) {
+        AggregateRequest request = commands.parse(call);
+        indexes.requireForQuery(call, call.args().text(1));
+        return (resumed, replies) -> commands.finish(
+                resumed, request, replies.stream().map(ShardedAggregate::read).toList());
+    }
+
+    @Override
+    public CallOutcome step(Call call, Shards.Step step) {
+        ShardRows rows = commands.shard(call, commands.parse(call), step::includes);
+        StepWriter out = new StepWriter(call.reply());
+        out.texts(rows.columns());
+        out.integer(rows.nearest());
+        out.list(rows.rows(), row -> {
+            out.fields(row.fields());
+            out.texts(row.terms());
+            out.number(row.distance());
+        });
+        out.texts(rows.warnings());
+        return out.finish();
+    }
+
+    private static ShardRows read(RespValue reply) {
+        StepReader in = new StepReader(reply);
+        return new ShardRows(
+                in.texts(),
+                in.integer(),
+                in.list(() -> new ShardRows.Document(in.fields(), in.texts(), in.number())),
+                in.texts());
+    }
+}

@@ -1,0 +1,89 @@
+package io.clusterjar.search.cluster;
+
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.Reply;
+import io.clusterjar.search.expression.Datum;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the result of a shard step as one flat array, which {@link StepReader} reads in the same order. Numbers keep
+ * all their bits, and a list is its length followed by its elements.
+ */
+final class StepWriter {
+    static final int ABSENT = 0;
+    static final int NULL = 1;
+    static final int NUMBER = 2;
+    static final int TEXT = 3;
+    static final int ITEMS = 4;
+    static final int MATCHES = 5;
+
+    private final Reply reply;
+    private final int start;
+    private long count;
+
+    StepWriter(Reply reply) {
+        this.reply = reply;
+        start = reply.out().length();
+    }
+
+    void integer(long value) {
+        reply.integer(value);
+        count++;
+    }
+
+    void number(double value) {
+        integer(Double.doubleToRawLongBits(value));
+    }
+
+    void text(@Nullable String value) {
+        if (value == null) {
+            reply.nullBulk();
+        } else {
+            reply.bulk(value);
+        }
+        count++;
+    }
+
+    <T> void list(Collection<T> values, Consumer<T> element) {
+        integer(values.size());
+        values.forEach(element);
+    }
+
+    void texts(Collection<String> values) {
+        list(values, this::text);
+    }
+
+    void fields(Map<String, Datum> fields) {
+        list(fields.entrySet(), field -> {
+            text(field.getKey());
+            datum(field.getValue());
+        });
+    }
+
+    void datum(@Nullable Datum datum) {
+        if (datum instanceof Datum.Num number) {
+            integer(NUMBER);
+            number(number.value());
+        } else if (datum instanceof Datum.Text text) {
+            integer(TEXT);
+            text(text.value());
+        } else if (datum instanceof Datum.Items items) {
+            integer(ITEMS);
+            list(items.values(), this::datum);
+        } else if (datum instanceof Datum.Matches matches) {
+            integer(MATCHES);
+            datum(matches.first());
+            text(matches.json());
+        } else {
+            integer(datum == null ? ABSENT : NULL);
+        }
+    }
+
+    CallOutcome finish() {
+        reply.out().insertArrayHeader(start, count);
+        return reply.done();
+    }
+}
