@@ -16,6 +16,7 @@ import io.clusterjar.search.cluster.ClusterCommands;
 import io.clusterjar.search.index.Definitions;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Parameter;
+import io.clusterjar.search.result.ExplainCommands;
 import io.clusterjar.search.result.SearchCommands;
 import io.clusterjar.search.words.SuggestionCommands;
 import io.clusterjar.search.words.Suggestions;
@@ -86,6 +87,7 @@ public final class SearchModule implements ServerModule {
             commands.add(new AdminCommands(indexes, cursors));
             commands.add(new SearchCommands(indexes));
             commands.add(aggregates);
+            commands.add(new ExplainCommands(indexes));
             commands.add(new WordCommands(indexes));
             commands.add(new SuggestionCommands());
             Shards shards = context.shards();
