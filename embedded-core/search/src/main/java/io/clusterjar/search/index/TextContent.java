@@ -67,27 +67,27 @@ final class TextContent {
         }
         position = sum(position, 1);
         length = sum(length, weight(field));
-        count(word, field);
+        count(word, field, weight(field));
         if (!field.has(FieldOption.NOSTEM) && word.length() >= config.minStemLength()) {
             String stem = index.stemmers().stem(language, word);
             if (!stem.equals(word)) {
-                count(Terms.STEM_PREFIX + stem, field);
+                count(Terms.STEM_PREFIX + stem, field, 1); // As in Redis, the field's weight does not apply.
             }
         }
         if (field.has(FieldOption.PHONETIC) && word.length() >= config.minPhoneticLength()) {
             String code = Phonetics.encode(word);
             if (!code.isEmpty()) {
-                count(Terms.PHONETIC_PREFIX + code, field);
+                count(Terms.PHONETIC_PREFIX + code, field, weight(field));
             }
         }
         for (String group : index.synonyms().groupsOf(word)) {
-            count(Terms.SYNONYM_PREFIX + group, field);
+            count(Terms.SYNONYM_PREFIX + group, field, weight(field));
         }
     }
 
-    private void count(String term, Field field) {
+    private void count(String term, Field field, int weight) {
         Occurrences occurrences = terms.computeIfAbsent(term, unused -> new Occurrences());
-        occurrences.add(field, position);
+        occurrences.add(field, position, weight);
         maxFrequency = Math.max(maxFrequency, occurrences.frequency);
     }
 
@@ -107,13 +107,13 @@ final class TextContent {
         private int count;
         private int frequency;
 
-        private void add(Field field, int position) {
+        private void add(Field field, int position, int weight) {
             if (count == positions.length) {
                 positions = Arrays.copyOf(positions, 2 * count);
             }
             positions[count++] = position;
             fields = fields.or(field.mask());
-            frequency = sum(frequency, weight(field));
+            frequency = sum(frequency, weight);
         }
 
         Posting toPosting(Document document, Schema schema) {

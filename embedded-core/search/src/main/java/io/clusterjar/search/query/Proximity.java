@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Measures how far apart the words of hits are. Hits without positions, such as tags and ranges, take no part. */
+/** Measures how far apart the words of hits are. Hits without positions, such as tags and ranges, are near everything. */
 final class Proximity {
+
+    /** In Redis' scores, a list of several tags counts as a word at this position, and a single tag as none. */
+    private static final int TAG_LIST_POSITION = -1;
 
     private Proximity() {}
 
@@ -24,13 +27,26 @@ final class Proximity {
         if (!(hit instanceof Hit.Group group) || group.children().size() < 2) {
             return 1;
         }
-        List<int[]> lists = positionLists(group.children(), budget);
+        List<int[]> lists = new ArrayList<>();
+        for (Hit child : group.children()) {
+            int[] positions = positions(child, budget);
+            budget.spend(1L + positions.length);
+            if (positions.length > 0) {
+                lists.add(positions);
+            } else if (isTagList(child)) {
+                lists.add(new int[] {TAG_LIST_POSITION});
+            }
+        }
         double squares = 0;
         for (int i = 1; i < lists.size(); i++) {
             double distance = leastDistance(lists.get(i - 1), lists.get(i));
             squares += distance * distance;
         }
         return squares == 0 ? group.children().size() - 1 : (int) Math.sqrt(squares);
+    }
+
+    private static boolean isTagList(Hit hit) {
+        return hit instanceof Hit.Group group && group.children().get(0) instanceof Hit.Term term && term.isTag();
     }
 
     private static int leastDistance(int[] first, int[] second) {
