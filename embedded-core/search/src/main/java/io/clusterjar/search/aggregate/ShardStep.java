@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the query of an aggregation on this node, and copies what the pipeline needs from each matching document. */
 final class ShardStep {
+    private final Call call;
     private final AggregateRequest request;
     private final Index index;
     private final Query query;
@@ -30,6 +31,7 @@ final class ShardStep {
     private final Work work;
 
     ShardStep(Call call, AggregateRequest request, Index index) {
+        this.call = call;
         this.request = request;
         this.index = index;
         query = Query.parse(index, request.query(), request.options());
@@ -43,7 +45,7 @@ final class ShardStep {
         Set<String> columns = new LinkedHashSet<>(plan.columns());
         List<ShardRows.Document> rows = new ArrayList<>();
         Predicate<Document> isVisible = document -> keyFilter.test(Bytes.latin1(document.key()));
-        for (Match match : query.run(new VectorQueries(index), request.addsScores(), isVisible)) {
+        for (Match match : query.run(new VectorQueries(index), request.addsScores(), isVisible, call::hasMemoryFor)) {
             Map<String, Datum> fields = fields(match);
             if (plan.loadsAll() && !plan.isGrouped()) {
                 columns.addAll(fields.keySet());

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -102,38 +103,36 @@ public final class Query {
         return TreePrinter.print(root, index, options.budget());
     }
 
-    /** Returns the matches by ascending document number. */
-    public List<Match> run(VectorSearch vectors, boolean isScored) {
-        return run(vectors, isScored, document -> true);
-    }
-
-    /** Returns the matches among the visible documents. KNN does not count the others as neighbours. */
-    public List<Match> run(VectorSearch vectors, boolean isScored, Predicate<Document> isVisible) {
+    /**
+     * Returns the matches by ascending document number.
+     *
+     * @param isVisible excludes documents, which KNN then does not count as neighbours
+     * @param hasMemoryFor returns true if the request may use a number of bytes
+     */
+    public List<Match> run(
+            VectorSearch vectors, boolean isScored, Predicate<Document> isVisible, LongPredicate hasMemoryFor) {
         vectorClauses.forEach(vectors::check);
         MatcherFactory factory = new MatcherFactory(index, options, vectors);
         Scoring scoring = new Scoring(options, index.documents().size(), index.averageLength());
+        MatchList matches = new MatchList(scoring, isScored, hasMemoryFor);
         VectorClause knn = knn();
-        List<Match> matches = new ArrayList<>();
         if (knn == null) {
-            forEachMatch(
-                    factory.create(root),
-                    isVisible,
-                    (document, hit) -> matches.add(new Match(document, hit, Hit.ABSENT, scoring, isScored)));
+            forEachMatch(factory.create(root), isVisible, (document, hit) -> matches.add(document, hit, Hit.ABSENT));
         } else {
             Node filter = knn.isHybrid() ? root.children.get(0) : new Node(Operator.ALL);
             IntStream.Builder candidates = IntStream.builder();
             forEachMatch(factory.create(filter), isVisible, (document, hit) -> candidates.add(document.id()));
-            Matcher nearest = factory.neighbors(
-                    knn, vectors.nearest(knn, candidates.build().toArray()), 1);
+            VectorSearch.Neighbors nearest =
+                    vectors.nearest(knn, candidates.build().toArray());
             // A matcher runs once. A second one supplies the hits of the few documents that remain.
-            Matcher again = factory.create(filter);
-            forEachMatch(nearest, document -> true, (document, distance) -> {
+            Matcher again = new MatcherFactory(index, options, vectors).create(filter);
+            forEachMatch(factory.neighbors(knn, nearest, 1), document -> true, (document, distance) -> {
                 Hit hit = knn.isHybrid() ? Objects.requireNonNull(again.match(document)) : distance;
-                matches.add(new Match(document, hit, distance, scoring, isScored));
+                matches.add(document, hit, distance);
             });
         }
         reachedExpansionLimit = factory.reachedExpansionLimit();
-        return matches;
+        return matches.toList();
     }
 
     private void forEachMatch(Matcher matcher, Predicate<Document> isVisible, BiConsumer<Document, Hit> action) {

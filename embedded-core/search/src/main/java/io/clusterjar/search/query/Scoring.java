@@ -160,13 +160,13 @@ final class Scoring {
         return hit instanceof Hit.Term term ? term.frequency() : 1;
     }
 
-    private static double leaf(double score, @Nullable List<Explanation> out, String text, Object... values) {
+    private double leaf(double score, @Nullable List<Explanation> out, String text, Object... values) {
         return step(score, out, null, text, values);
     }
 
     /** Records a step if an explanation is wanted, with two decimals for each fraction, and returns its score. */
     @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
-    private static double step(
+    private double step(
             double score,
             @Nullable List<Explanation> out,
             @Nullable List<Explanation> children,
@@ -178,7 +178,9 @@ final class Scoring {
                     values[i] = fixed(((Number) values[i]).doubleValue(), 2);
                 }
             }
-            out.add(new Explanation(text.formatted(values), children == null ? List.of() : children));
+            String line = text.formatted(values);
+            budget.spend((long) line.length() * TreePrinter.WORK_PER_BYTE);
+            out.add(new Explanation(line, children == null ? List.of() : children));
         }
         return score;
     }

@@ -13,6 +13,7 @@ final class TokenReader {
     private final Map<String, String> parameters;
     private final boolean isDialect1;
     private int position;
+    private int tokenCount;
 
     /** The length of the query with the parameters that were read so far in place of their names. */
     private long resolvedBytes;
@@ -22,14 +23,19 @@ final class TokenReader {
         this.isDialect1 = dialect == 1;
         addBytes(query.length());
         Lexer lexer = new Lexer(query, dialect);
-        Lexeme token;
-        do {
-            if (tokens.size() > QueryLimits.MAX_TOKENS) {
-                throw new CommandError("Query has more than " + QueryLimits.MAX_TOKENS + " tokens");
-            }
-            token = lexer.next();
+        Lexeme token = lexer.next();
+        for (; !token.is(Kind.END); token = lexer.next()) {
+            countToken();
             tokens.add(token);
-        } while (!token.is(Kind.END));
+        }
+        tokens.add(token);
+    }
+
+    /** Counts a token, or a word inside quotes, against the limit. */
+    void countToken() {
+        if (++tokenCount > QueryLimits.MAX_TOKENS) {
+            throw new CommandError("Query has more than " + QueryLimits.MAX_TOKENS + " tokens");
+        }
     }
 
     boolean isDialect1() {

@@ -18,7 +18,7 @@ final class TreePrinter {
     private static final int DECIMALS = 6;
 
     /** The cost of a byte of output, which keeps the text of a default request below 25 MB. */
-    private static final int WORK_PER_BYTE = 4;
+    static final int WORK_PER_BYTE = 4;
 
     private final Index index;
     private final WorkBudget budget;

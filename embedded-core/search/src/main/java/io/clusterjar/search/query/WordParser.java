@@ -6,9 +6,7 @@ import io.clusterjar.search.query.Lexeme.Kind;
 import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.StopWords;
 import io.clusterjar.search.text.Terms;
-import io.clusterjar.search.text.Token;
 import io.clusterjar.search.text.Tokenizer;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Parses words, phrases, patterns and fuzzy words, and the tags of a tag list. */
@@ -104,13 +102,16 @@ final class WordParser {
         return phrase;
     }
 
-    private static Node phraseOfString(String text) {
-        List<Token> words = Tokenizer.tokenize(text, StopWords.NONE);
-        Node phrase = text.isEmpty() ? Node.term("") : new Node(words.isEmpty() ? Operator.NONE : Operator.PHRASE);
-        for (Token word : words) {
-            phrase.children.add(Node.term(word.term()));
-        }
+    private Node phraseOfString(String text) {
+        Node phrase = new Node(Operator.PHRASE);
         phrase.isVerbatim = true;
+        Tokenizer.forEach(text, StopWords.NONE, word -> {
+            tokens.countToken();
+            phrase.children.add(Node.term(word.term()));
+        });
+        if (phrase.children.isEmpty()) {
+            return text.isEmpty() ? Node.term("") : new Node(Operator.NONE);
+        }
         return phrase;
     }
 

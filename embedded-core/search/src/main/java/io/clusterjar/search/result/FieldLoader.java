@@ -64,8 +64,10 @@ public final class FieldLoader {
         } else if (value instanceof JsonDocument json) {
             JsonPath path = field == null ? path(nameOrPath) : field.path();
             loaded = path == null ? null : fromJson(path.select(json.root()));
-            if (numeric && field != null && path != null && path.isStatic() && document.sortValue(field) != null) {
-                loaded = loaded != null && loaded.plain() instanceof Datum.Num number ? number : loaded;
+            if (field != null && path != null && path.isStatic() && document.sortValue(field) != null) {
+                // Sortable numbers and tags stay plain in dialect 3.
+                boolean staysPlain = numeric || field.type() == FieldType.TAG;
+                loaded = loaded != null && staysPlain ? loaded.plain() : loaded;
             }
         }
         return loaded == null ? null : counted(loaded);

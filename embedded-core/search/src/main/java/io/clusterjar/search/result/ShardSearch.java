@@ -66,8 +66,11 @@ final class ShardSearch {
 
     ShardHits run(Predicate<byte[]> keyFilter) {
         boolean scored = request.withScores || (request.sortBy == null && request.limit > 0);
-        List<Match> matches =
-                query.run(new VectorQueries(index), scored, document -> keyFilter.test(Bytes.latin1(document.key())));
+        List<Match> matches = query.run(
+                new VectorQueries(index),
+                scored,
+                document -> keyFilter.test(Bytes.latin1(document.key())),
+                call::hasMemoryFor);
         VectorClause knn = query.knn();
         // The page of a KNN query is known only after the nearest documents of all shards are.
         boolean keepsAll = knn != null && call.clusterEnabled();

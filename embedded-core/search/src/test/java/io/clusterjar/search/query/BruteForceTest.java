@@ -78,13 +78,11 @@ class BruteForceTest {
             case 0 -> new Condition("-(" + first.query() + ")", first.test().negate());
             case 1 -> new Condition(join(parts.subList(0, 2), " ~"), first.test());
             case 2, 3 ->
-                new Condition(
-                        join(parts, "|"),
-                        row -> parts.stream().anyMatch(part -> part.test().test(row)));
+                new Condition(join(parts, "|"), row -> parts.stream()
+                        .anyMatch(part -> part.test().test(row)));
             default ->
-                new Condition(
-                        join(parts, " "),
-                        row -> parts.stream().allMatch(part -> part.test().test(row)));
+                new Condition(join(parts, " "), row -> parts.stream()
+                        .allMatch(part -> part.test().test(row)));
         };
     }
 
@@ -100,7 +98,8 @@ class BruteForceTest {
             case 1 -> anyWord(start + "*", other -> other.startsWith(start));
             case 2 -> anyWord("*" + end, other -> other.endsWith(end));
             case 3 -> anyWord("w'?" + end + "*'", other -> other.startsWith(end, 1));
-            case 4 -> anyWord("%".repeat(slop + 1) + word + "%".repeat(slop + 1), other -> edits(word, other) <= slop + 1);
+            case 4 ->
+                anyWord("%".repeat(slop + 1) + word + "%".repeat(slop + 1), other -> edits(word, other) <= slop + 1);
             case 5 ->
                 new Condition(
                         '"' + String.join(" ", pair) + '"', row -> Collections.indexOfSubList(row.words(), pair) >= 0);
@@ -116,8 +115,10 @@ class BruteForceTest {
         int low = random.nextInt(40);
         int high = low + random.nextInt(20);
         return switch (random.nextInt(5)) {
-            case 0 -> new Condition("@g:{" + String.join("|", tags) + "}", row -> !Collections.disjoint(row.tags(), tags));
-            case 1 -> new Condition("@n:[(" + low + " " + high + "]", row -> row.number() > low && row.number() <= high);
+            case 0 ->
+                new Condition("@g:{" + String.join("|", tags) + "}", row -> !Collections.disjoint(row.tags(), tags));
+            case 1 ->
+                new Condition("@n:[(" + low + " " + high + "]", row -> row.number() > low && row.number() <= high);
             case 2 -> new Condition("@n!=" + low, row -> row.number() != low);
             case 3 -> new Condition("@p:[" + low + " 0 500 km]", row -> Math.abs(row.longitude() - low) <= 4);
             default -> new Condition("ismissing(@n)", row -> row.number() < 0);

@@ -37,9 +37,26 @@ class QueryFuzzTest {
             for (int i = 0; i < QUERIES; i++) {
                 String query = damage(VALID.get(i % VALID.size()), random);
                 String[] request = {
-                    i % 5 == 0 ? "FT.EXPLAIN" : "FT.SEARCH", "i", query, "WITHSCORES", "EXPLAINSCORE", "NOCONTENT",
-                    "SCORER", SCORERS.get(random.nextInt(SCORERS.size())), "DIALECT", i % 4 == 0 ? "1" : "2",
-                    "PARAMS", "8", "w", "fox", "k", "1", "q", "AAAA", "s", "POLYGON((0 0,0 4,4 4,0 0))"
+                    i % 5 == 0 ? "FT.EXPLAIN" : "FT.SEARCH",
+                    "i",
+                    query,
+                    "WITHSCORES",
+                    "EXPLAINSCORE",
+                    "NOCONTENT",
+                    "SCORER",
+                    SCORERS.get(random.nextInt(SCORERS.size())),
+                    "DIALECT",
+                    i % 4 == 0 ? "1" : "2",
+                    "PARAMS",
+                    "8",
+                    "w",
+                    "fox",
+                    "k",
+                    "1",
+                    "q",
+                    "AAAA",
+                    "s",
+                    "POLYGON((0 0,0 4,4 4,0 0))"
                 };
                 String reply = server.call(request);
                 boolean isError = reply.startsWith("-");

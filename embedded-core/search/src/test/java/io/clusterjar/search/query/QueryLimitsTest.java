@@ -41,6 +41,7 @@ class QueryLimitsTest {
         String longest = "@g:{rare" + "|x".repeat(QueryLimits.MAX_TOKENS / 2 - 3) + "} fox";
         assertEquals("a", server.search(longest));
         assertEquals("-Query has more than 200000 tokens", server.search(longest + " fox"));
+        assertEquals("-Query has more than 200000 tokens", server.search('"' + "x ".repeat(200_000) + '"'));
     }
 
     @Test
@@ -49,7 +50,8 @@ class QueryLimitsTest {
         String deepest = "(dog|fox ".repeat(QueryLimits.MAX_DEPTH) + ")".repeat(QueryLimits.MAX_DEPTH);
         for (String dialect : List.of("1", "2")) {
             assertEquals("a", server.search(deepest, "DIALECT", dialect, "SLOP", "1", "SCORER", "TFIDF"));
-            assertTrue(server.call("FT.EXPLAIN", "i", deepest, "DIALECT", dialect).startsWith("$"));
+            assertTrue(
+                    server.call("FT.EXPLAIN", "i", deepest, "DIALECT", dialect).startsWith("$"));
             assertEquals(error, server.search("(" + deepest + ")", "DIALECT", dialect));
             assertEquals(error, server.search("-~".repeat(10_000) + "fox", "DIALECT", dialect));
         }
@@ -96,7 +98,8 @@ class QueryLimitsTest {
         String clause = "@v:[VECTOR_RANGE 1 $q] ";
         String most = clause.repeat(QueryLimits.MAX_VECTOR_CLAUSES);
         assertEquals("a", server.search(most, "PARAMS", "2", "q", "AAAA"));
-        assertEquals("-Query has more than 64 vector clauses", server.search(most + clause, "PARAMS", "2", "q", "AAAA"));
+        assertEquals(
+                "-Query has more than 64 vector clauses", server.search(most + clause, "PARAMS", "2", "q", "AAAA"));
     }
 
     /** TIMEOUT 1 allows too little work to visit each document, so a selective query passes only if it does not. */
@@ -114,6 +117,7 @@ class QueryLimitsTest {
     }
 
     private static String ideographs(int count) {
-        return Bytes.toByteString(new String(IntStream.range(0x4e00, 0x4e00 + count).toArray(), 0, count));
+        return Bytes.toByteString(
+                new String(IntStream.range(0x4e00, 0x4e00 + count).toArray(), 0, count));
     }
 }
