@@ -45,7 +45,9 @@ final class ShardStep {
         Set<String> columns = new LinkedHashSet<>(plan.columns());
         List<ShardRows.Document> rows = new ArrayList<>();
         Predicate<Document> isVisible = document -> keyFilter.test(Bytes.latin1(document.key()));
-        for (Match match : query.run(new VectorQueries(index), request.addsScores(), isVisible, call::hasMemoryFor)) {
+        List<Match> matches = query.run(new VectorQueries(index), request.addsScores(), isVisible, call::hasMemoryFor);
+        long needed = knn == null && !request.countsAll() ? rowsToRead() : Long.MAX_VALUE;
+        for (Match match : matches.subList(0, (int) Math.min(needed, matches.size()))) {
             Map<String, Datum> fields = fields(match);
             if (plan.loadsAll() && !plan.isGrouped()) {
                 columns.addAll(fields.keySet());
@@ -55,6 +57,18 @@ final class ShardStep {
             rows.add(new ShardRows.Document(fields, terms, distance));
         }
         return new ShardRows(List.copyOf(columns), knn == null ? -1 : knn.k(), rows, query.warnings());
+    }
+
+    /** Returns how many rows the pipeline reads at most. Only a LIMIT before any filter, sort or group bounds that. */
+    private long rowsToRead() {
+        for (Step step : request.steps()) {
+            if (step instanceof Step.Arrange page && !page.sorted() && page.count() > 0) {
+                return page.offset() + page.count();
+            } else if (step instanceof Step.Arrange || step instanceof Step.Filter || step instanceof Step.Group) {
+                break;
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     private Map<String, Datum> fields(Match match) {

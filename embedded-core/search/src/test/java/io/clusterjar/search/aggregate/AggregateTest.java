@@ -169,6 +169,15 @@ class AggregateTest {
                 .hasMessageContaining("Timeout limit was reached");
     }
 
+    @Test
+    void shouldLoadNoDocumentPastALeadingLimit() {
+        send("HSET large unindexed " + "x".repeat(4_000_000));
+
+        assertThat(aggregate("LOAD * LIMIT 3 1 TIMEOUT 1")).isEqualTo("[4, [n, 4, t, running]]");
+        assertThatThrownBy(() -> aggregate("LOAD * LIMIT 3 2 TIMEOUT 1"))
+                .hasMessageContaining("Timeout limit was reached");
+    }
+
     private static String list(int size) {
         return IntStream.range(0, size).mapToObj(Integer::toString).collect(Collectors.joining(",", "split('", "')"));
     }
