@@ -63,7 +63,7 @@ public final class AggregateCommands implements CommandGroup {
         Work work = new Work(call, request.options().budget());
         Pipeline pipeline = new Pipeline(request, shards, work);
         if (!request.withCursor()) {
-            new Batch(pipeline, indexes.config().maxAggregateResults()).write(call.reply());
+            new Batch(pipeline, indexes.config().maxAggregateResults(), work, indexes.config()).write(call.reply());
             return call.reply().done();
         }
         Index index = indexes.requireForQuery(call, request.indexName());
@@ -124,7 +124,7 @@ public final class AggregateCommands implements CommandGroup {
 
     /** Replies with the next rows. The cursor stays open only if the read succeeds and more rows may follow. */
     private CallOutcome read(Call call, Cursor cursor) {
-        Batch batch = new Batch(cursor.pipeline, cursor.rowsPerRead);
+        Batch batch = new Batch(cursor.pipeline, cursor.rowsPerRead, cursor.work, indexes.config());
         call.reply().array(2);
         batch.write(call.reply());
         if (batch.isLast()) {

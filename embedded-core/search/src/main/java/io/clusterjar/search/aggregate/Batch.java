@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.expression.ExpressionException;
+import io.clusterjar.search.index.SearchConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,12 @@ final class Batch {
     private boolean isLast;
 
     /**
-     * Pulls rows from a pipeline. An expression that fails after the first row ends the result with a warning.
+     * Pulls rows from a pipeline. After the first row, a failed expression ends the result with a warning. So does a
+     * timeout, unless the configuration makes it an error.
      *
-     * @throws CommandError if an expression fails earlier, or a limit is exceeded
+     * @throws CommandError for any other failure
      */
-    Batch(Pipeline pipeline, long maxRows) {
+    Batch(Pipeline pipeline, long maxRows, Work work, SearchConfig config) {
         warnings = new ArrayList<>(pipeline.warnings());
         pipeline.resetCount();
         try {
@@ -32,10 +34,19 @@ final class Batch {
             if (rows.isEmpty()) {
                 throw new CommandError(failure.text());
             }
-            warnings.add(failure.text().replace('\r', ' ').replace('\n', ' '));
-            isLast = true;
+            endWithWarning(failure.text());
+        } catch (CommandError failure) {
+            if (rows.isEmpty() || !work.hasTimedOut() || config.failsOnTimeout()) {
+                throw failure;
+            }
+            endWithWarning(failure.text());
         }
         countAtEnd = pipeline.count();
+    }
+
+    private void endWithWarning(String text) {
+        warnings.add(text.replace('\r', ' ').replace('\n', ' '));
+        isLast = true;
     }
 
     private void pull(Pipeline pipeline) {

@@ -32,6 +32,10 @@ final class Work {
         memory = MemoryBudget.forReply(call, null);
     }
 
+    boolean hasTimedOut() {
+        return steps.isExhausted();
+    }
+
     RandomSource random() {
         return random;
     }

@@ -39,6 +39,7 @@ class AggregateTest {
     @BeforeEach
     void fill() {
         send("FLUSHALL");
+        send("CONFIG SET search-on-timeout return");
         send("FT.CREATE i SCHEMA n NUMERIC SORTABLE t TEXT");
         for (int n = 1; n <= 4; n++) {
             send("HSET d" + n + " n " + n + " t running");
@@ -176,6 +177,15 @@ class AggregateTest {
         assertThat(aggregate("LOAD * LIMIT 3 1 TIMEOUT 1")).isEqualTo("[4, [n, 4, t, running]]");
         assertThatThrownBy(() -> aggregate("LOAD * LIMIT 3 2 TIMEOUT 1"))
                 .hasMessageContaining("Timeout limit was reached");
+    }
+
+    @Test
+    void shouldKeepTheRowsBeforeATimeoutUnlessConfiguredToFail() {
+        String costly = ("FILTER strlen('" + "x".repeat(60_000) + "') ").repeat(20) + "LOAD 1 @n TIMEOUT 1";
+
+        assertThat(aggregate(costly)).isEqualTo("[1, [n, 1], [n, 2]]");
+        send("CONFIG SET search-on-timeout fail");
+        assertThatThrownBy(() -> aggregate(costly)).hasMessageContaining("Timeout limit was reached");
     }
 
     private static String list(int size) {
