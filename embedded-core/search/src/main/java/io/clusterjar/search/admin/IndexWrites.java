@@ -63,10 +63,10 @@ final class IndexWrites {
         boolean hasAlias = fields.size() > 2 && fields.get(1).equalsIgnoreCase("AS");
         if (strictness == Strictness.STRICT || index.schema().field(fields.get(hasAlias ? 2 : 0)) == null) {
             indexes.extend(index, index.schema().with(fields));
+            Requests.propagateAs(call, "_FT._ALTERIFNX");
             if (scans) {
                 indexes.rescan(index);
             }
-            Requests.propagateAs(call, "_FT._ALTERIFNX");
         }
         return call.reply().ok();
     }

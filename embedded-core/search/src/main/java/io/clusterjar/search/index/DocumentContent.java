@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that one key adds to an index. All fields are read and checked before the index changes. */
 final class DocumentContent {
+    /** The work limit of one document. An entry in the index costs one unit, and so do 16 bytes of a value. */
+    static final long MAX_UNITS = 10_000_000;
+
+    private static final int BYTES_PER_UNIT = 16;
+
     final float score;
     final @Nullable String payload;
     final Language language;
@@ -29,6 +34,8 @@ final class DocumentContent {
 
     private final Index index;
     private final Source source;
+    private final WorkBudget budget =
+ new WorkBudget(MAX_UNITS, "A document is limited to " + MAX_UNITS + " units of indexing work");
 
     DocumentContent(Index index, Source source) {
         this.index = index;
@@ -41,7 +48,7 @@ final class DocumentContent {
         Datum languageName = special(schema.languageField());
         Language ownLanguage = languageName == null ? null : Language.of(languageName.text());
         language = ownLanguage == null ? schema.language() : ownLanguage;
-        text = new TextContent(index, language);
+        text = new TextContent(index, language, budget);
         sortValues = new Datum[schema.fields().size()];
         numbers = new double[schema.fields().size()][];
     }
@@ -76,6 +83,7 @@ final class DocumentContent {
         if (values == null) {
             return false;
         }
+        budget.spend(values.length);
         if (field.has(FieldOption.SORTABLE) && values.length > 0) {
             sortValues[field.number()] = Datum.of(values[0]);
         }
@@ -89,6 +97,7 @@ final class DocumentContent {
     private boolean readVectors(Field field) {
         byte[][] vectors = source.vectors(field, index.vectors(field));
         if (vectors != null && vectors.length > 0) {
+            budget.spend(vectors.length * (1L + vectors[0].length / BYTES_PER_UNIT));
             additions.add(document -> index.vectors(field).add(document.id(), vectors));
         }
         return vectors != null;
@@ -98,6 +107,9 @@ final class DocumentContent {
         List<String> values = source.strings(field);
         if (values == null) {
             return false;
+        }
+        for (String value : values) {
+            budget.spend(1 + value.length() / BYTES_PER_UNIT);
         }
         if (field.has(FieldOption.SORTABLE) && !values.isEmpty()) {
             String first = values.get(0);
@@ -115,6 +127,7 @@ final class DocumentContent {
             case TEXT -> text.add(field, values);
             case TAG -> {
                 List<String> tags = Tags.split(field, values);
+                budget.spend(tags.size());
                 additions.add(document -> data.addTags(document, tags));
             }
             case GEO -> {

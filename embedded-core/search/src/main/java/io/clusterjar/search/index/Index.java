@@ -62,15 +62,18 @@ public final class Index {
 
     Document add(String key, DocumentContent content, long deadlineMs) {
         Document document = new Document(++maxId, key, content, deadlineMs);
-        documentsByKey.put(key, document);
         documents.add(document.id(), document);
-        content.text.terms.forEach((term, occurrences) -> {
-            Posting posting = occurrences.toPosting(document, schema);
-            document.addTo(Postings.in(terms, term), posting);
-            document.positionCount += posting.positions().length;
-        });
-        content.additions.forEach(addition -> addition.accept(document));
-        count(document, 1);
+        try {
+            documentsByKey.put(key, document);
+            content.text.terms.forEach((term, occurrences) -> {
+                Posting posting = occurrences.toPosting(document, schema);
+                document.addTo(Postings.in(terms, term), posting);
+                document.positionCount += posting.positions().length;
+            });
+            content.additions.forEach(addition -> addition.accept(document));
+        } finally {
+            count(document, 1); // Also if memory runs out, so that the partial document can be removed.
+        }
         return document;
     }
 

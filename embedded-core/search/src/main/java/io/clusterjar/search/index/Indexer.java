@@ -36,6 +36,9 @@ final class Indexer {
 
     private long latestMs;
 
+    /** True if a scan ran out of memory. The next command that uses the index repeats it. */
+    private boolean isScanIncomplete;
+
     Indexer(Index index) {
         this.index = index;
     }
@@ -46,6 +49,7 @@ final class Indexer {
 
     /** Indexes all keys again. They are sorted, so that nodes with the same keys order equal scores alike. */
     void scan(Database db, long nowMs) {
+        isScanIncomplete = true;
         List<String> keys = new ArrayList<>();
         db.forEachWhile(entry -> {
             String key = Bytes.text(entry.key());
@@ -58,10 +62,14 @@ final class Indexer {
         for (String key : keys) {
             update(db, key, nowMs);
         }
+        isScanIncomplete = false;
     }
 
     /** Applies the expiry times that have passed since the last call. */
     void advanceTo(Database db, long nowMs) {
+        if (isScanIncomplete) {
+            scan(db, nowMs);
+        }
         if (nowMs < latestMs) {
             latestMs = nowMs;
             for (String key : List.copyOf(withExpiredData)) {

@@ -28,12 +28,14 @@ final class TextContent {
     private final Index index;
     private final SearchConfig config;
     private final Language language;
+    private final WorkBudget budget;
     private int wordCount;
     private int position;
     private int length;
     private int maxFrequency;
 
-    TextContent(Index index, Language language) {
+    TextContent(Index index, Language language, WorkBudget budget) {
+        this.budget = budget;
         this.index = index;
         config = index.config();
         this.language = language;
@@ -86,6 +88,7 @@ final class TextContent {
     }
 
     private void count(String term, Field field, int weight) {
+        budget.spend(1);
         Occurrences occurrences = terms.computeIfAbsent(term, unused -> new Occurrences());
         occurrences.add(field, position, weight);
         maxFrequency = Math.max(maxFrequency, occurrences.frequency);

@@ -15,9 +15,15 @@ public final class WorkBudget {
     /** The limit of every command, also without a timeout. */
     public static final long MAX_UNITS = 1_000_000_000;
 
+    private final String error;
     private long remaining;
 
     public WorkBudget(long units) {
+        this(units, TIMEOUT);
+    }
+
+    WorkBudget(long units, String error) {
+        this.error = error;
         remaining = units;
     }
 
@@ -35,7 +41,7 @@ public final class WorkBudget {
     public void spend(long units) {
         remaining = units > remaining ? -1 : remaining - units;
         if (remaining < 0) {
-            throw new CommandError(TIMEOUT);
+            throw new CommandError(error);
         }
     }
 

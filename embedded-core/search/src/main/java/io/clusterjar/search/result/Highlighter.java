@@ -37,6 +37,9 @@ final class Highlighter {
         this.index = index;
         this.request = request;
         this.budget = request.options.budget();
+        if (index.schema().onJson()) {
+            throw new CommandError("HIGHLIGHT/SUMMARIZE is not supported with JSON indexes");
+        }
         if (index.schema().has(IndexOption.NOOFFSETS) || index.schema().has(IndexOption.NOHL)) {
             throw new CommandError("Cannot use HIGHLIGHT/SUMMARIZE because NOOFSETS was specified at index level");
         }

@@ -11,6 +11,8 @@ import io.clusterjar.search.index.Indexes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +113,18 @@ class AdminCommandsTest {
         run("HSET d2 f " + "x,".repeat(limit + 1));
 
         assertThat(run("FT.INFO i").toString()).contains("num_docs, 1,", error);
+    }
+
+    @Test
+    void shouldCountFailureWhenManyFieldsReadOneLargeValue() {
+        // Each field costs 1 + 159,984 / 16 = 10,000 units.
+        String fields = IntStream.range(0, 1000).mapToObj(i -> " f AS f" + i + " TAG SORTABLE UNF NOINDEX").collect(Collectors.joining());
+        run("FT.CREATE i SCHEMA" + fields);
+
+        run("HSET d1 f " + "x".repeat(159_984));
+        run("HSET d2 f " + "x".repeat(160_000));
+
+        assertThat(run("FT.INFO i").toString()).contains("num_docs, 1,", "limited to 10000000 units");
     }
 
     private Object run(String command) {

@@ -1,0 +1,57 @@
+package io.clusterjar.search.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.store.Database;
+import io.clusterjar.engine.store.HashValue;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.Schema;
+import io.clusterjar.search.text.Stemmers;
+import io.clusterjar.search.words.Synonyms;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class IndexerTest {
+    private final Schema schema = Schema.parse("i", List.of("SCHEMA", "n", "NUMERIC", "p", "GEO"));
+    private final Index index = new Index(schema, new Synonyms(), new Stemmers(), new SearchConfig(new ServerConfig()), 0);
+    private final Indexer indexer = new Indexer(index);
+    private final Database db = new Database(0, 1, false);
+
+    @Test
+    void shouldRenumberDocumentsInOrderWhenIdsRunOut() {
+        index.maxId = Integer.MAX_VALUE - 3;
+
+        put("c", "n", "1");
+        put("b", "n", "1");
+        put("a", "n", "1");
+
+        assertThat(index.documents()).extracting(Document::key).containsExactly("c", "b", "a");
+        assertThat(index.documents()).extracting(Document::id).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void shouldVisitOnlyNearbyValuesWhenRangeIsSelective() {
+        for (int i = 0; i < 1000; i++) {
+            put("n" + i, "n", Integer.toString(i));
+            put("p" + i, "p", "0," + i / 100.0);
+        }
+        Field number = schema.fields().get(0);
+        Field place = schema.fields().get(1);
+
+        assertThat(index.range(number, 10, false, 12, true, new WorkBudget(2)))
+                .extracting(Document::key)
+                .containsExactly("n11", "n12");
+        assertThat(index.withinRadius(place, 0, 5, 1200, new WorkBudget(6)))
+                .extracting(Document::key)
+                .containsExactly("p499", "p500", "p501");
+    }
+
+    private void put(String key, String field, String value) {
+        HashValue hash = new HashValue();
+        hash.set(Bytes.latin1(field), Bytes.latin1(value));
+        db.put(Bytes.latin1(key), hash, false);
+        indexer.update(db, key, 0);
+    }
+}
