@@ -163,4 +163,11 @@ public enum KnownModule {
     private static String lower(String text) {
         return text.toLowerCase(Locale.ROOT);
     }
+
+    /** Describes auxiliary RDB data that no loaded module reads, with advice if its loss affects the user. */
+    public static String describeSkippedData(String type) {
+        return type.equals("ft_index0")
+                ? "Redis' Search index definitions (type ft_index0, which clusterjar cannot read; repeat FT.CREATE for each index)"
+                : "the auxiliary data of the module type " + type;
+    }
 }

@@ -50,7 +50,9 @@ class UnusualRdbTest {
         SCRIPT("fa 036c7561 0872657475726e2031" + KEY + END),
         END_MARK(KEY + END + "61".repeat(40)),
         /** No real server loads it without the module. */
-        MODULE_DATA("f7 8145e25238df912c03 0202 0201 00" + KEY + END);
+        MODULE_DATA("f7 8145e25238df912c03 0202 0201 00" + KEY + END),
+        /** Likewise. */
+        SEARCH_DATA("f7 817edfe29dd7b1d01a 0201 0201 00" + KEY + END);
 
         private final String hex;
 
@@ -80,7 +82,7 @@ class UnusualRdbTest {
     @EnumSource(ServerVersion.class)
     void shouldLoadWhatTheRealServerLoads(ServerVersion version) throws IOException {
         for (Content content : Content.values()) {
-            if (content != Content.MODULE_DATA) {
+            if (content != Content.MODULE_DATA && content != Content.SEARCH_DATA) {
                 Path file = write("dump.rdb", version, content.hex);
                 assertThat(describe(version, file))
                         .as(content.name())
@@ -121,6 +123,8 @@ class UnusualRdbTest {
     @ParameterizedTest
     @CsvSource({
         "MODULE_DATA, the auxiliary data of the module type ReJSON-RL at byte 9",
+        "SEARCH_DATA, 'Redis'' Search index definitions (type ft_index0, which clusterjar cannot read; repeat"
+                + " FT.CREATE for each index) at byte 9'",
         "KEY_METADATA, the module metadata of a key at byte 9",
         "EMPTY_SET, a key with an empty collection at byte 9",
         "SCRIPT, a cached Lua script at byte 9"

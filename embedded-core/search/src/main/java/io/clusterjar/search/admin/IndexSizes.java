@@ -16,7 +16,7 @@ public record IndexSizes(
         long tags,
         long terms,
         long shapes) {
-    private static final int RECORD_BYTES = 44;
+    private static final int RECORD_BYTES = 72;
     private static final int DOCUMENT_BYTES = 160;
     private static final int KEY_BYTES = 96;
     private static final int SORT_VALUE_BYTES = 48;

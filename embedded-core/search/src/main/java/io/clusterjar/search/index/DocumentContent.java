@@ -35,7 +35,7 @@ final class DocumentContent {
     private final Index index;
     private final Source source;
     private final WorkBudget budget =
- new WorkBudget(MAX_UNITS, "A document is limited to " + MAX_UNITS + " units of indexing work");
+            new WorkBudget(MAX_UNITS, "A document is limited to " + MAX_UNITS + " units of indexing work");
 
     DocumentContent(Index index, Source source) {
         this.index = index;

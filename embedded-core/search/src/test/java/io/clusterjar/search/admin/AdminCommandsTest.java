@@ -118,7 +118,9 @@ class AdminCommandsTest {
     @Test
     void shouldCountFailureWhenManyFieldsReadOneLargeValue() {
         // Each field costs 1 + 159,984 / 16 = 10,000 units.
-        String fields = IntStream.range(0, 1000).mapToObj(i -> " f AS f" + i + " TAG SORTABLE UNF NOINDEX").collect(Collectors.joining());
+        String fields = IntStream.range(0, 1000)
+                .mapToObj(i -> " f AS f" + i + " TAG SORTABLE UNF NOINDEX")
+                .collect(Collectors.joining());
         run("FT.CREATE i SCHEMA" + fields);
 
         run("HSET d1 f " + "x".repeat(159_984));

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class IndexerTest {
     private final Schema schema = Schema.parse("i", List.of("SCHEMA", "n", "NUMERIC", "p", "GEO"));
-    private final Index index = new Index(schema, new Synonyms(), new Stemmers(), new SearchConfig(new ServerConfig()), 0);
+    private final Index index =
+            new Index(schema, new Synonyms(), new Stemmers(), new SearchConfig(new ServerConfig()), 0);
     private final Indexer indexer = new Indexer(index);
     private final Database db = new Database(0, 1, false);
 

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.persistence.rdb;
 
+import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.profile.RdbDialect;
@@ -223,7 +224,7 @@ public final class RdbReader {
             throw ModuleAdvice.missingType(name, entryAt);
         } else { // Redis 8 writes such records even if its modules were never used
             RdbModuleData.skipFields(in);
-            skip("the auxiliary data of the module type " + name);
+            skip(KnownModule.describeSkippedData(name));
         }
     }
 
