@@ -55,7 +55,7 @@ final class ArrayWrites {
                     single ? values : values.stream().map(JsonValue::copy).toList());
             return JsonInteger.of(array.size());
         };
-        return edit.run(event, () -> edit.reply(edit.changeEach(JsonArray.class, addedBytes, insert), Errors.NO_ARRAY));
+        return edit.run(event, () -> edit.reply(index == null ? edit.changeEach(JsonArray.class, addedBytes, insert) : edit.rearrangeEach(addedBytes, insert), Errors.NO_ARRAY));
     }
 
     static CallOutcome trim(Call call) {
@@ -70,7 +70,7 @@ final class ArrayWrites {
             array.remove(0, from);
             return JsonInteger.of(array.size());
         };
-        return edit.run("json.arrtrim", () -> edit.reply(edit.changeEach(JsonArray.class, 0, trim), Errors.NO_ARRAY));
+        return edit.run("json.arrtrim", () -> edit.reply(edit.rearrangeEach(0, trim), Errors.NO_ARRAY));
     }
 
     static CallOutcome pop(Call call) {
@@ -90,7 +90,7 @@ final class ArrayWrites {
             array.remove(position, position + 1);
             return result;
         };
-        return edit.run("json.arrpop", () -> edit.reply(edit.changeEach(JsonArray.class, 0, pop), Errors.NO_ARRAY));
+        return edit.run("json.arrpop", () -> edit.reply(edit.rearrangeEach(0, pop), Errors.NO_ARRAY));
     }
 
     private static boolean isTextFormat(Call call) {

@@ -59,7 +59,7 @@ final class Assignments {
                 throw CommandError.syntax();
             }
         }
-        Assignment assignment = resolve(call, 1, floatType, precondition, new Work());
+        Assignment assignment = resolve(call, 1, floatType, precondition, false, new Work());
         return apply(call, assignment, false, "json.set")
                 ? call.reply().ok()
                 : call.reply().nullBulk();
@@ -97,7 +97,7 @@ final class Assignments {
         List<Assignment> assignments = new ArrayList<>();
         long addedBytes = 0;
         for (int i = 1; i < call.args().count(); i += 3) {
-            Assignment assignment = resolve(call, i, null, Precondition.NONE, work);
+            Assignment assignment = resolve(call, i, null, Precondition.NONE, false, work);
             assignments.add(assignment);
             addedBytes += assignment.addedBytes();
             Edit.reserve(call, 0, addedBytes);
@@ -112,7 +112,7 @@ final class Assignments {
         if (call.args().count() > 4) {
             throw CommandError.syntax();
         }
-        Assignment assignment = resolve(call, 1, null, Precondition.NONE, new Work());
+        Assignment assignment = resolve(call, 1, null, Precondition.NONE, true, new Work());
         if (assignment.newName == null
                 && assignment.targets.size() == 1
                 && Locations.isPackedElement(assignment.targets.get(0))) {
@@ -125,7 +125,7 @@ final class Assignments {
 
     /** Resolves the key, path and value that start at an index. It changes nothing. */
     private static Assignment resolve(
-            Call call, int keyIndex, @Nullable ElementType floatType, Precondition precondition, Work work) {
+            Call call, int keyIndex, @Nullable ElementType floatType, Precondition precondition, boolean merge, Work work) {
         JsonDocument document = Arguments.writable(call, keyIndex);
         JsonValue value = Arguments.value(call, keyIndex + 2, floatType);
         if (precondition == Precondition.PRESENT && document == null) {
@@ -133,7 +133,7 @@ final class Assignments {
         }
         JsonPath path = Arguments.path(call, keyIndex + 1);
         if (path.isRoot()) {
-            Edit.reserve(call, 0, value.sizeBytes());
+            Edit.reserve(call, merge && document != null ? document.root().sizeBytes() : 0, value.sizeBytes());
             boolean allowed = document == null || precondition != Precondition.ABSENT;
             return new Assignment(keyIndex, value, allowed, List.of(), null);
         }
@@ -141,6 +141,9 @@ final class Assignments {
             throw new CommandError("ERR new objects must be created at the root");
         }
         List<Match> matches = path.locate(document.root(), work);
+        if (!merge) {
+            matches.sort((a, b) -> MatchOrder.descendantsFirst(a, b, work));
+        }
         Assignment assignment = new Assignment(keyIndex, value, false, matches, null);
         if (precondition == Precondition.ABSENT || (matches.isEmpty() && precondition == Precondition.NONE)) {
             if (!path.isStatic()) {

@@ -14,6 +14,7 @@ import io.clusterjar.json.value.JsonValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ final class Edit {
     private final Work work = new Work();
     private final List<Match> matches;
     private boolean modified;
+    private int lastChanged = -1;
 
     Edit(Call call, JsonDocument document, JsonPath path) {
         this.call = call;
@@ -69,12 +71,7 @@ final class Edit {
     }
 
     boolean hasMatch(Class<? extends JsonValue> type) {
-        for (Match match : matches) {
-            if (type.isInstance(match.value())) {
-                return true;
-            }
-        }
-        return false;
+        return !positionsOf(type).isEmpty();
     }
 
     void markModified() {
@@ -99,20 +96,38 @@ final class Edit {
     }
 
     /**
-     * Changes the matches of a type: descendants before their containers, and elements from last to first, so that no
-     * change moves a later match. Returns the results in the order of the path, with null for other types.
+     * Changes the matches of a type in the order of the path. Returns a result for each match, with null for other
+     * types.
      *
      * @param addedBytes the most that one change adds to the document
      */
     <T extends JsonValue> List<@Nullable JsonValue> changeEach(Class<T> type, long addedBytes, Change<T> change) {
-        List<Integer> order = new ArrayList<>();
-        for (int i = 0; i < matches.size(); i++) {
-            if (type.isInstance(matches.get(i).value())) {
-                order.add(i);
-            }
-        }
+        return change(positionsOf(type), type, addedBytes, change);
+    }
+
+    /**
+     * Same as {@link #changeEach}, for a change that moves elements. It changes descendants before their containers,
+     * and elements from last to first, so that no change moves a later match.
+     */
+    List<@Nullable JsonValue> rearrangeEach(long addedBytes, Change<JsonArray> change) {
+        List<Integer> order = positionsOf(JsonArray.class);
         order.sort((a, b) -> MatchOrder.descendantsFirst(matches.get(a), matches.get(b), work));
         chargeRepeatedArrays(order, addedBytes);
+        return change(order, JsonArray.class, addedBytes, change);
+    }
+
+    private List<Integer> positionsOf(Class<? extends JsonValue> type) {
+        List<Integer> positions = new ArrayList<>();
+        for (int i = 0; i < matches.size(); i++) {
+            if (type.isInstance(matches.get(i).value())) {
+                positions.add(i);
+            }
+        }
+        return positions;
+    }
+
+    private <T extends JsonValue> List<@Nullable JsonValue> change(
+            List<Integer> order, Class<T> type, long addedBytes, Change<T> change) {
         if (addedBytes > 0) {
             reserve(call, document.root().sizeBytes(), addedBytes * order.size());
         }
@@ -124,6 +139,7 @@ final class Edit {
                     index,
                     change.apply(match, type.cast(parent == null ? document.root() : parent.get(match.index()))));
             modified = true;
+            lastChanged = index;
         }
         return results;
     }
@@ -150,15 +166,12 @@ final class Edit {
         }
     }
 
-    /** Returns the result that a write with a legacy path replies with: that of the last match of the right type. */
-    static JsonValue last(List<@Nullable JsonValue> results, String noMatch) {
-        for (int i = results.size() - 1; i >= 0; i--) {
-            JsonValue result = results.get(i);
-            if (result != null) {
-                return result;
-            }
+    /** Returns the result that a write with a legacy path replies with: that of the last change. */
+    JsonValue last(List<@Nullable JsonValue> results, String noMatch) {
+        if (lastChanged < 0) {
+            throw new CommandError(noMatch);
         }
-        throw new CommandError(noMatch);
+        return Objects.requireNonNull(results.get(lastChanged));
     }
 
     /** Returns the results with a JSON null for each match of another type. */

@@ -130,7 +130,11 @@ final class Reads {
         Work work = new Work();
         List<byte @Nullable []> texts = new ArrayList<>();
         for (int i = 1; i < pathIndex; i++) {
-            KeyEntry entry = call.readEntry(call.db(), call.args().copy(i));
+            // The metadata names only the first key, so the dispatcher has not checked the others.
+            if (i > 1 && !call.canReadKey(call.args().copy(i))) {
+                throw new CommandError("NOPERM No permissions to access a key");
+            }
+            KeyEntry entry = call.readEntry(i);
             texts.add(
                     path != null && entry != null && entry.value() instanceof JsonDocument document
                             ? text(call, path, document.root(), work)

@@ -42,7 +42,7 @@ final class Removals {
     /** Returns the matches that are not inside another match, in the order of removal. */
     private static List<Match> outermost(JsonPath path, JsonValue root) {
         Work work = new Work();
-        List<Match> matches = new ArrayList<>(path.locate(root, work));
+        List<Match> matches = path.locate(root, work);
         matches.sort((a, b) -> MatchOrder.ancestorsFirst(a, b, work));
         List<Match> outermost = new ArrayList<>();
         Match last = null;

@@ -72,7 +72,7 @@ final class ScalarWrites {
         return call.reply()
                 .bulk(
                         edit.isLegacy()
-                                ? JsonWriter.toBytes(Edit.last(results, Errors.NO_NUMBER))
+                                ? JsonWriter.toBytes(edit.last(results, Errors.NO_NUMBER))
                                 : JsonWriter.toBytes(Edit.all(results)));
     }
 }

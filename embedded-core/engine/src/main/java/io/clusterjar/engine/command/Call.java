@@ -69,6 +69,11 @@ public interface Call {
         return true;
     }
 
+    /** Returns true if the caller's ACL rules allow this command with another key as its first argument. */
+    default boolean canReadKey(byte[] key) {
+        return true;
+    }
+
     /**
      * Reserves memory for data that will be stored. Call it before modifying anything.
      *

@@ -414,6 +414,12 @@ public final class EngineCall implements Call {
     }
 
     @Override
+    public boolean canReadKey(byte[] key) {
+        return !caller().isRestricted()
+                || session().user().checkPermissions(command(), Args.of(args.copy(0), key), db.index()) == null;
+    }
+
+    @Override
     public void beforeFlush(List<Database> flushed) {
         dataset.keyEvents().notifyFlush(flushed);
         env.memory().onReleased();

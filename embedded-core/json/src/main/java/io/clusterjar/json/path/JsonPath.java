@@ -106,7 +106,7 @@ public final class JsonPath {
         return new Evaluation(root, work).values(selectors, root);
     }
 
-    /** Returns the matches with their locations, in the order of the path. */
+    /** Returns a new mutable list of the matches with their locations, in the order of the path. */
     public List<Match> locate(JsonValue root, Work work) {
         return new Evaluation(root, work).matches(selectors);
     }
