@@ -55,7 +55,13 @@ final class ArrayWrites {
                     single ? values : values.stream().map(JsonValue::copy).toList());
             return JsonInteger.of(array.size());
         };
-        return edit.run(event, () -> edit.reply(index == null ? edit.changeEach(JsonArray.class, addedBytes, insert) : edit.rearrangeEach(addedBytes, insert), Errors.NO_ARRAY));
+        return edit.run(
+                event,
+                () -> edit.reply(
+                        index == null
+                                ? edit.changeEach(JsonArray.class, addedBytes, insert)
+                                : edit.rearrangeEach(addedBytes, insert),
+                        Errors.NO_ARRAY));
     }
 
     static CallOutcome trim(Call call) {

@@ -125,7 +125,12 @@ final class Assignments {
 
     /** Resolves the key, path and value that start at an index. It changes nothing. */
     private static Assignment resolve(
-            Call call, int keyIndex, @Nullable ElementType floatType, Precondition precondition, boolean merge, Work work) {
+            Call call,
+            int keyIndex,
+            @Nullable ElementType floatType,
+            Precondition precondition,
+            boolean merge,
+            Work work) {
         JsonDocument document = Arguments.writable(call, keyIndex);
         JsonValue value = Arguments.value(call, keyIndex + 2, floatType);
         if (precondition == Precondition.PRESENT && document == null) {
