@@ -1,5 +1,7 @@
 package io.clusterjar.search.cluster;
 
+import io.clusterjar.Plane;
+import io.clusterjar.CrashMode;
 import static io.clusterjar.search.cluster.Shop.assertComplete;
 import static io.clusterjar.search.cluster.Shop.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -109,6 +111,28 @@ class ClusterFaultsTest {
         }
     }
 
+    @Test
+    void shouldAnswerWhenTargetOfMigratingSlotDoesNotImportIt() {
+        try (EmbeddedCluster cluster = Shop.start(Shop.builder())) {
+            ClusterNode target = otherMaster(cluster);
+            int slot = EmbeddedCluster.slotOf(Shop.SHARED);
+            run(cluster.masterOf(Shop.SHARED), "CLUSTER SETSLOT " + slot + " MIGRATING " + target.id());
+
+            assertComplete(target);
+        }
+    }
+
+    @Test
+    void shouldRefuseQueryWhileTwoMastersClaimSlot() {
+        try (EmbeddedCluster cluster = Shop.start(Shop.builder().replicas(0).nodeTimeout(Duration.ofSeconds(10)))) {
+            ClusterNode rival = otherMaster(cluster);
+            cluster.network().isolate(rival, Cut.BLACKHOLE.on(Plane.BUS));
+            run(rival, "CLUSTER SETSLOT " + EmbeddedCluster.slotOf(Shop.SHARED) + " NODE " + rival.id());
+
+            assertThatThrownBy(() -> run(rival, COUNT)).hasMessageContaining("TRYAGAIN");
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(AtomicReshardStep.class)
     void shouldCoverEachKeyOnceDuringAtomicMigration(AtomicReshardStep step) {
@@ -120,6 +144,41 @@ class ClusterFaultsTest {
             held.close();
             cluster.await().converged();
             cluster.nodes().forEach(Shop::assertComplete);
+        }
+    }
+
+    @Test
+    void shouldCoverEachKeyOnceAfterAtomicMigrationOfValkey() {
+        try (EmbeddedCluster cluster = Shop.start(Shop.builder().version(ServerVersion.VALKEY_9_1))) {
+            cluster.reshard(Shop.SHARED).atomically().to(otherMaster(cluster));
+            cluster.await().converged();
+            cluster.await().replicated();
+
+            cluster.nodes().forEach(Shop::assertComplete);
+        }
+    }
+
+    @Test
+    void shouldCreateIndexAfterMasterLostPowerAndReturned() {
+        try (EmbeddedCluster cluster = Shop.start(Shop.builder().replicas(0))) {
+            ClusterNode asked = cluster.masters().get(0);
+            assertComplete(asked);
+            cluster.masters().get(1).crash(CrashMode.POWER_LOSS).close();
+            cluster.await().converged();
+
+            assertThat(run(asked, "FT.CREATE more SCHEMA n NUMERIC")).isEqualTo("OK");
+        }
+    }
+
+    @Test
+    void shouldUseRenamedCommandsAndStartAfreshAfterReset() {
+        try (EmbeddedCluster cluster = Shop.start(Shop.builder().config("rename-command", "FT.TAGVALS TAGS"));
+                var client = cluster.client()) {
+            cluster.reset();
+            Shop.fill(client);
+
+            assertThat((List<?>) client.execute("TAGS", "items", "colour")).hasSize(7);
+            cluster.masters().forEach(Shop::assertComplete);
         }
     }
 

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * source of a migrating slot reports the keys that it still has, and the target then gets a step for all others.
  */
 final class FanOut {
-    static final long MIN_TIMEOUT_MS = 5000;
+    private static final long MIN_TIMEOUT_MS = 5000;
+    private static final int SUPPLEMENT_RETRIES = 3;
     private static final long FIRST_RETRY_MS = 5;
     private static final long MAX_RETRY_MS = 500;
 
@@ -48,6 +49,8 @@ final class FanOut {
 
     private List<Step> steps = List.of();
     private boolean supplementing;
+    private int supplementedSlots;
+    private int supplementRetries;
     private long retryMs = FIRST_RETRY_MS;
     private Timers.@Nullable Timer retry;
     private boolean completing;
@@ -119,6 +122,9 @@ final class FanOut {
     }
 
     private void send(Step step) {
+        if (kind == Kind.WRITE) {
+            links.renew(step.node);
+        }
         links.send(step.node, step.words, reply -> onReply(step, reply));
     }
 
@@ -175,8 +181,12 @@ final class FanOut {
         }
         List<Step> supplements = firstRead ? supplements(replies) : List.of();
         if (supplements == null || (firstRead && !coverEachSlotOnce(replies))) {
-            retry = engine.env().timers().after(retryMs, this::restart);
-            retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
+            restartLater();
+            return;
+        }
+        int held = replies.stream().mapToInt(reply -> reply.slots().count()).sum();
+        if (supplementing && held != supplementedSlots && supplementRetries++ < SUPPLEMENT_RETRIES) {
+            restartLater(); // a slot has moved on; if this persists, its target just does not import it
             return;
         }
         replies.forEach(reply -> results.add(reply.result()));
@@ -184,11 +194,20 @@ final class FanOut {
             complete(merger);
         } else {
             supplementing = true;
+            supplementedSlots =
+                    replies.stream().mapToInt(reply -> reply.migrations().size()).sum();
             send(supplements);
         }
     }
 
+    private void restartLater() {
+        retry = engine.env().timers().after(retryMs, this::restart);
+        retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
+    }
+
     private void restart() {
+        supplementing = false;
+        results.clear();
         List<Step> first = firstSteps();
         if (first.isEmpty()) {
             fail(ClusterShards.CLUSTER_DOWN);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * _SHARD.READ | _SHARD.WRITE  database  slot-count slot...  key-count key...  command argument...
- * reply: [bitmap of the master's slots, [[slot, target ID, [key...]]...], reply of the command]
+ * reply: [bitmap of the slots that the master holds, [[slot, target ID, [key...]]...], reply of the command]
  * </pre>
  *
  * Without slots, the step covers the master's own slots. With slots, it covers their keys except the listed ones. The
@@ -120,7 +120,7 @@ final class ShardCommands implements CommandGroup {
 
         SlotSet own = state.get().myself().slots();
         call.reply().array(3);
-        call.reply().bulk(own.toBytes());
+        call.reply().bulk((slots.isEmpty() ? own : held(slots)).toBytes());
         writeMigrations(call.reply(), db, definition == Kind.READ && slots.isEmpty());
         int selected = engineCall.session().database();
         engineCall.session().setDatabase(db.index());
@@ -132,6 +132,19 @@ final class ShardCommands implements CommandGroup {
             engineCall.session().setDatabase(selected);
         }
         return call.reply().done();
+    }
+
+    /** Returns those of the slots that this master imports or owns, and has not begun to pass on. */
+    private SlotSet held(SlotSet slots) {
+        ClusterState cluster = state.get();
+        SlotSet held = new SlotSet();
+        slots.forEach(slot -> {
+            if (cluster.importingFrom(slot) != null
+                    || (cluster.myself().slots().get(slot) && cluster.migratingTo(slot) == null)) {
+                held.set(slot);
+            }
+        });
+        return held;
     }
 
     private static int number(Args args, int index, int max) {

@@ -61,6 +61,15 @@ final class ShardLinks {
         link.send(request, receiver);
     }
 
+    /** Closes an idle connection. It may be dead without a sign, and a write cannot be sent again to find out. */
+    void renew(KnownNode node) {
+        Link link = byNodeId.get(node.id());
+        if (link != null && link.pendingReplies == 0) {
+            byNodeId.remove(node.id());
+            link.connection.close();
+        }
+    }
+
     private @Nullable RespValue runHere(byte[][] request) {
         byte[] reply = engine.inProcessCalls().executeAsAdmin(Args.of(request));
         RespReader reader = new RespReader();
@@ -99,6 +108,7 @@ final class ShardLinks {
         private final String nodeId;
         private final Address address;
         private final RespLink connection;
+        private int pendingReplies;
 
         Link(String nodeId, Address address, boolean tls) {
             this.nodeId = nodeId;
@@ -119,6 +129,7 @@ final class ShardLinks {
         }
 
         void send(byte[][] request, Consumer<@Nullable RespValue> receiver) {
+            pendingReplies++;
             connection.submit(new RespLink.Request() {
                 @Override
                 public void write(RespWriter out) {
@@ -130,6 +141,7 @@ final class ShardLinks {
 
                 @Override
                 public void onReply(RespValue reply, int remaining) {
+                    pendingReplies--;
                     if (reply instanceof RespValue.ErrorReply error
                             && error.code().equals("NOAUTH")) {
                         later(() -> connection.abort(CloseCause.RESET)); // the next one uses the current masterauth

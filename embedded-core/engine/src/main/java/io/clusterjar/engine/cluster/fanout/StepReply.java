@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A master's reply to one of the {@link ShardCommands}.
  *
- * @param slots the slots that the master owned when it ran the step
+ * @param slots the slots that the master owned, or for a supplement, those of the step that it held
  * @param result the reply of the module's command
  */
 record StepReply(SlotSet slots, List<Migration> migrations, RespValue result) {
