@@ -64,8 +64,8 @@ class ClusterClientsTest {
             try (Jedis jedis = connect(masters.get(0), RedisProtocol.RESP2)) {
                 do {
                     Pipeline pipeline = jedis.pipelined();
-                    Response<SearchResult> count =
-                            pipeline.ftSearch("items", "*", FTSearchParams.searchParams().limit(0, 0));
+                    Response<SearchResult> count = pipeline.ftSearch(
+                            "items", "*", FTSearchParams.searchParams().limit(0, 0));
                     pipeline.sync();
                     seen.add(count.get().getTotalResults());
                 } while (moving.get());
@@ -88,6 +88,9 @@ class ClusterClientsTest {
     private static Jedis connect(ClusterNode node, RedisProtocol protocol) {
         return new Jedis(
                 new HostAndPort(node.host(), node.port()),
-                DefaultJedisClientConfig.builder().protocol(protocol).timeoutMillis(TIMEOUT_MS).build());
+                DefaultJedisClientConfig.builder()
+                        .protocol(protocol)
+                        .timeoutMillis(TIMEOUT_MS)
+                        .build());
     }
 }

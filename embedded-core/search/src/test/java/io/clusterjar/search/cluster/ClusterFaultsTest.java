@@ -1,7 +1,5 @@
 package io.clusterjar.search.cluster;
 
-import io.clusterjar.Plane;
-import io.clusterjar.CrashMode;
 import static io.clusterjar.search.cluster.Shop.assertComplete;
 import static io.clusterjar.search.cluster.Shop.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.AtomicReshardStep;
 import io.clusterjar.ClusterNode;
+import io.clusterjar.CrashMode;
 import io.clusterjar.Cut;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
 import io.clusterjar.OldAddress;
+import io.clusterjar.Plane;
 import io.clusterjar.ReshardStep;
 import io.clusterjar.Resharding;
 import io.clusterjar.ServerVersion;

@@ -156,7 +156,8 @@ final class FanOut {
         if (!(reply instanceof RespValue.ErrorReply error)) {
             return ClusterShards.unavailable(node, reply == null ? "cannot be reached" : "sent an invalid reply");
         }
-        return switch (error.code()) {
+        // Before authentication, a request of more than ten arguments is a protocol error.
+        return switch (error.text().startsWith("ERR Protocol error: unauthenticated") ? "NOAUTH" : error.code()) {
             case "NOAUTH", "NOPERM" ->
                 "ERR The shard at " + ClusterShards.address(node) + " refused this node; check masteruser and"
                         + " masterauth: " + error.text();
@@ -194,8 +195,9 @@ final class FanOut {
             complete(merger);
         } else {
             supplementing = true;
-            supplementedSlots =
-                    replies.stream().mapToInt(reply -> reply.migrations().size()).sum();
+            supplementedSlots = replies.stream()
+                    .mapToInt(reply -> reply.migrations().size())
+                    .sum();
             send(supplements);
         }
     }
