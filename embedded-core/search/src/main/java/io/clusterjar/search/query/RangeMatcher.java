@@ -19,6 +19,9 @@ final class RangeMatcher implements Matcher {
      */
     record Source(IntUnaryOperator counter, Supplier<List<Document>> lister, Predicate<Document> test) {}
 
+    /** The cost of walking the tree of values and sorting its documents by number. */
+    private static final int WORK_PER_LISTED_DOCUMENT = 24;
+
     private final Source source;
     private final long bound;
     private final Hit hit;
@@ -40,7 +43,7 @@ final class RangeMatcher implements Matcher {
     @Override
     public long estimate(int limit) {
         int count = source.counter().applyAsInt(limit);
-        budget.spend(1L + count);
+        budget.spend((1L + count) * PostingsMatcher.WORK_PER_LOOKUP);
         return count;
     }
 
@@ -48,6 +51,7 @@ final class RangeMatcher implements Matcher {
     public int nextCandidate(int from) {
         if (listed == null) {
             int[] ids = source.lister().get().stream().mapToInt(Document::id).toArray();
+            budget.spend((long) ids.length * WORK_PER_LISTED_DOCUMENT);
             listed = new ListMatcher(ids, at -> hit, budget);
         }
         return listed.nextCandidate(from);

@@ -39,6 +39,7 @@ final class UnionMatcher implements Matcher {
     /** Operands whose candidates can be costly. They join the heap only if this union must propose candidates. */
     private final List<Operand> tested = new ArrayList<>();
 
+    /** As in Redis, a pattern or a fuzzy word stops at its first hit, so only one of its terms scores in a document. */
     UnionMatcher(List<Matcher> matchers, double weight, boolean stopsAtFirstHit, WorkBudget budget) {
         this.matchers = matchers;
         this.weight = weight;
