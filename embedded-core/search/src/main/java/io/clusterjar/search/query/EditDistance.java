@@ -5,20 +5,20 @@ import io.clusterjar.search.index.WorkBudget;
 import java.util.Arrays;
 
 /** Measures the Levenshtein distance from one word to others, in characters of UTF-8, up to a maximum. */
-final class EditDistance {
+public final class EditDistance {
 
     private static final int MAX_BYTES_PER_CHARACTER = 4;
 
     private final int[] word;
     private final int maxEdits;
 
-    EditDistance(String word, int maxEdits) {
+    public EditDistance(String word, int maxEdits) {
         this.word = characters(word);
         this.maxEdits = maxEdits;
     }
 
     /** Returns the number of edits, or -1 if more than the maximum are needed. */
-    int to(String text, WorkBudget budget) {
+    public int to(String text, WorkBudget budget) {
         budget.spend(1);
         if (text.length() < word.length - maxEdits
                 || text.length() > (long) (word.length + maxEdits) * MAX_BYTES_PER_CHARACTER) {
@@ -51,7 +51,7 @@ final class EditDistance {
     }
 
     /** Returns the code points of a byte string. */
-    static int[] characters(String text) {
+    public static int[] characters(String text) {
         int[] characters = new int[text.length()];
         for (int i = 0; i < characters.length; i++) {
             characters[i] = text.charAt(i);

@@ -8,6 +8,7 @@ import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Posting;
 import io.clusterjar.search.index.WorkBudget;
+import io.clusterjar.search.query.EditDistance;
 import io.clusterjar.search.query.Query;
 import io.clusterjar.search.query.QueryOptions;
 import io.clusterjar.search.schema.Arguments;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** One {@code FT.SPELLCHECK} command. A correction scores the share of the documents that contain it. */
 final class SpellCheck {
@@ -98,17 +100,17 @@ final class SpellCheck {
     }
 
     private SortedMap<String, Double> corrections(String word, FieldMask fields) {
-        int[] typed = EditDistance.codePoints(word);
+        Predicate<String> isNear = neighboursOf(word);
         SortedMap<String, Double> scores = new TreeMap<>();
         for (String term : index.terms().keySet()) {
-            double score = isWord(term) && isNear(typed, term) ? score(term, fields) : 0;
+            double score = isNear.test(term) && isWord(term) ? score(term, fields) : 0;
             if (score > 0) {
                 scores.put(term, score);
             }
         }
         for (String name : included) {
             for (String term : dictionaries.words(name)) {
-                if (isNear(typed, Terms.lowerCase(term))) {
+                if (isNear.test(Terms.lowerCase(term))) {
                     scores.put(term, score(term, fields));
                 }
             }
@@ -123,14 +125,12 @@ final class SpellCheck {
                 && !term.startsWith(Terms.SYNONYM_PREFIX);
     }
 
-    private boolean isNear(int[] typed, String term) {
-        budget.spend(16L + term.length());
-        int[] letters = EditDistance.codePoints(term);
-        if (Math.abs(letters.length - typed.length) > distance) {
-            return false;
-        }
-        budget.spend((long) typed.length * letters.length);
-        return EditDistance.between(typed, letters) <= distance;
+    /** Accepts terms within the Levenshtein distance and, as Redis does, the word with its last two letters swapped. */
+    private Predicate<String> neighboursOf(String word) {
+        EditDistance edits = new EditDistance(word, distance);
+        int last = word.length() - 1;
+        String swapped = last < 1 ? word : word.substring(0, last - 1) + word.charAt(last) + word.charAt(last - 1);
+        return term -> edits.to(term, budget) >= 0 || term.equals(swapped);
     }
 
     private double score(String term, FieldMask fields) {

@@ -6,6 +6,7 @@ import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.index.WorkBudget;
+import io.clusterjar.search.query.EditDistance;
 import io.clusterjar.search.text.Terms;
 import io.clusterjar.search.vector.Smallest;
 import java.util.Arrays;
@@ -77,7 +78,7 @@ public final class Suggestions extends ModuleValue {
     /** Returns the best completions of a prefix. A fuzzy lookup allows one edit in the prefix. */
     List<Suggestion> complete(String prefix, boolean fuzzy, long max, WorkBudget budget) {
         String folded = Terms.lowerCase(prefix);
-        int[] typed = EditDistance.codePoints(folded);
+        int[] typed = EditDistance.characters(folded);
         Smallest<Suggestion> best = new Smallest<>(
                 max, Comparator.comparingDouble(Suggestion::score).reversed().thenComparing(Suggestion::text));
         for (var entry : (fuzzy ? entries : entries.tailMap(new Key(folded, ""))).entrySet()) {
@@ -87,8 +88,8 @@ public final class Suggestions extends ModuleValue {
                 break;
             }
             budget.spend((long) WORK_PER_ENTRY + word.length());
-            int[] letters = EditDistance.codePoints(word);
-            if (continues || EditDistance.isPrefixAfterOneEdit(typed, letters)) {
+            int[] letters = EditDistance.characters(word);
+            if (continues || isPrefixAfterOneEdit(typed, letters)) {
                 Suggestion stored = entry.getValue();
                 double score = word.equals(folded) ? EXACT_SCORE : stored.score();
                 float discounted = (float) (score * (continues ? 1 : StrictMath.exp(-2)));
@@ -97,6 +98,21 @@ public final class Suggestions extends ModuleValue {
             }
         }
         return best.sorted();
+    }
+
+    /** Returns true if at most one insertion, deletion or substitution makes {@code typed} a prefix of the word. */
+    private static boolean isPrefixAfterOneEdit(int[] typed, int[] word) {
+        int at = Arrays.mismatch(typed, word);
+        return at < 0
+                || at == typed.length
+                || continues(typed, at + 1, word, at + 1)
+                || continues(typed, at + 1, word, at)
+                || continues(typed, at, word, at + 1);
+    }
+
+    private static boolean continues(int[] typed, int typedFrom, int[] word, int wordFrom) {
+        int wordTo = wordFrom + typed.length - typedFrom;
+        return wordTo <= word.length && Arrays.equals(typed, typedFrom, typed.length, word, wordFrom, wordTo);
     }
 
     @Override
