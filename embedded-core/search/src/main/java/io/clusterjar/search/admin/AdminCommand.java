@@ -34,7 +34,6 @@ enum AdminCommand implements CommandDefinition {
     FT_ADD,
     FT_DEL,
     _FT_SAFEADD,
-    FT_HYBRID,
     SEARCH_CLUSTERSET,
     SEARCH_CLUSTERINFO,
     SEARCH_CLUSTERREFRESH

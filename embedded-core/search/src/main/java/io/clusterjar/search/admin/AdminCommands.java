@@ -50,7 +50,7 @@ public final class AdminCommands implements CommandGroup {
             case FT_MGET -> reads.getAll(call);
             case _FT_DEBUG -> reads.debug(call);
             case FT_CONFIG, _FT_CONFIG -> LegacyConfig.run(call);
-            case FT_ADD, FT_DEL, _FT_SAFEADD, FT_HYBRID, SEARCH_CLUSTERSET, SEARCH_CLUSTERINFO, SEARCH_CLUSTERREFRESH ->
+            case FT_ADD, FT_DEL, _FT_SAFEADD, SEARCH_CLUSTERSET, SEARCH_CLUSTERINFO, SEARCH_CLUSTERREFRESH ->
                 throw new CommandError("ERR " + Requests.name(call) + " is not supported by clusterjar");
         };
     }

@@ -58,14 +58,21 @@ public final class AggregateCommands implements CommandGroup {
         return new ShardStep(call, request, indexes.requireForQuery(call, request.indexName())).run(keyFilter);
     }
 
-    /** Runs the pipeline over the rows of all shards, and replies with its result or the first part of it. */
-    public CallOutcome finish(Call call, AggregateRequest request, List<ShardRows> shards) {
+    /** Runs the whole pipeline over the rows of all shards, without a cursor and without replying. */
+    public Batch evaluate(Call call, AggregateRequest request, List<ShardRows> shards) {
         Work work = new Work(call, request.options().budget());
         Pipeline pipeline = new Pipeline(request, shards, work);
+        return new Batch(pipeline, indexes.config().maxAggregateResults(), work, indexes.config());
+    }
+
+    /** Runs the pipeline over the rows of all shards, and replies with its result or the first part of it. */
+    public CallOutcome finish(Call call, AggregateRequest request, List<ShardRows> shards) {
         if (!request.withCursor()) {
-            new Batch(pipeline, indexes.config().maxAggregateResults(), work, indexes.config()).write(call.reply());
+            evaluate(call, request, shards).write(call.reply());
             return call.reply().done();
         }
+        Work work = new Work(call, request.options().budget());
+        Pipeline pipeline = new Pipeline(request, shards, work);
         Index index = indexes.requireForQuery(call, request.indexName());
         long id = cursors.newId(index, indexes.config().indexCursorLimit(), call.random());
         return read(call, new Cursor(id, index, request, pipeline, work));

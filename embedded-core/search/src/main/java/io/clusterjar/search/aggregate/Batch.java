@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /** The rows of one reply. They are complete before anything is written, so that a failure can still be an error. */
-final class Batch {
+public final class Batch {
     private final List<List<Map.Entry<String, Datum>>> rows = new ArrayList<>();
     private final List<String> warnings;
+    private final List<Map.Entry<String, Long>> stageCounts;
     private long countAtFirstRow;
     private final long countAtEnd;
     private boolean isLast;
@@ -42,6 +43,7 @@ final class Batch {
             endWithWarning(failure.text());
         }
         countAtEnd = pipeline.count();
+        stageCounts = pipeline.stageCounts();
     }
 
     private void endWithWarning(String text) {
@@ -66,7 +68,28 @@ final class Batch {
         return isLast;
     }
 
-    void write(Reply reply) {
+    /** Returns the documents that were read, or the groups that were formed. */
+    public long count() {
+        return countAtEnd;
+    }
+
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /** Returns the name of each stage and the number of rows that left it. */
+    public List<Map.Entry<String, Long>> stageCounts() {
+        return stageCounts;
+    }
+
+    /** Writes only the rows, as an array of maps. */
+    public void writeRows(Reply reply) {
+        reply.array(rows.size());
+        rows.forEach(row -> writeFields(reply, row));
+    }
+
+    /** Writes the reply of FT.AGGREGATE. */
+    public void write(Reply reply) {
         if (reply.out().version() == 2) {
             reply.array(1L + rows.size());
             reply.integer(countAtFirstRow);

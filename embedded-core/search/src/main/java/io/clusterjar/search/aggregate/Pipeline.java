@@ -24,11 +24,30 @@ final class Pipeline {
         Row next();
     }
 
+    private static final class CountedStage implements Stage {
+        private final String name;
+        private final Stage stage;
+        private long rows;
+
+        CountedStage(String name, Stage stage) {
+            this.name = name;
+            this.stage = stage;
+        }
+
+        @Override
+        public @Nullable Row next() {
+            Row row = stage.next();
+            rows += row == null ? 0 : 1;
+            return row;
+        }
+    }
+
     private record Numbered(Row row, long number) {}
 
     private final Work work;
     private final Map<String, Integer> columnPositions = new LinkedHashMap<>();
     private final List<String> warnings;
+    private final List<CountedStage> stages = new ArrayList<>();
     private final Stage last;
     private long count;
 
@@ -41,7 +60,12 @@ final class Pipeline {
                 .toList();
         Stage stage = source(shards, request.countsAll());
         for (Step step : request.steps()) {
-            stage = append(stage, step);
+            Stage appended = append(stage, step);
+            if (!appended.equals(stage)) {
+                CountedStage counted = new CountedStage(nameOf(step), appended);
+                stages.add(counted);
+                stage = counted;
+            }
         }
         last = stage;
     }
@@ -70,6 +94,20 @@ final class Pipeline {
 
     List<String> warnings() {
         return warnings;
+    }
+
+    /** Returns the name of each stage and the number of rows that have left it, for FT.PROFILE. */
+    List<Map.Entry<String, Long>> stageCounts() {
+        return stages.stream().map(stage -> Map.entry(stage.name, stage.rows)).toList();
+    }
+
+    private static String nameOf(Step step) {
+        if (step instanceof Step.Arrange arrange) {
+            return arrange.sorted() ? "Sorter" : "Pager/Limiter";
+        } else if (step instanceof Step.Group) {
+            return "Grouper";
+        }
+        return step instanceof Step.Filter ? "Filter" : "Projector";
     }
 
     private void addColumn(String name) {

@@ -9,6 +9,7 @@ import io.clusterjar.engine.module.Shards;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.search.admin.AdminCommands;
 import io.clusterjar.search.aggregate.AggregateCommands;
+import io.clusterjar.search.hybrid.HybridCommands;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.result.SearchCommands;
 import io.clusterjar.search.words.WordCommands;
@@ -72,6 +73,7 @@ public final class ClusterCommands implements CommandGroup {
         return switch (definition.name()) {
             case "FT_SEARCH" -> new ShardedSearch((SearchCommands) group, indexes);
             case "FT_AGGREGATE" -> new ShardedAggregate((AggregateCommands) group, indexes);
+            case "FT_HYBRID" -> new ShardedHybrid((HybridCommands) group);
             case "FT_INFO" -> new ShardedInfo((AdminCommands) group);
             case "FT_SPELLCHECK" -> new ShardedSpellCheck((WordCommands) group, indexes);
             case "FT_TAGVALS" -> new ShardedLookup(group, definition, indexes, ShardedLookup::mergeTags);

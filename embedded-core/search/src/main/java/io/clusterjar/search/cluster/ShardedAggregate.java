@@ -16,13 +16,18 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
         AggregateRequest request = commands.parse(call);
         indexes.requireForQuery(call, call.args().text(1));
         return (resumed, replies) -> commands.finish(
-                resumed, request, replies.stream().map(ShardedAggregate::read).toList());
+                resumed, request, replies.stream().map(StepReader::new).map(ShardedAggregate::read).toList());
     }
 
     @Override
     public CallOutcome step(Call call, Shards.Step step) {
         ShardRows rows = commands.shard(call, commands.parse(call), step::includes);
         StepWriter out = new StepWriter(call.reply());
+        write(out, rows);
+        return out.finish();
+    }
+
+    static void write(StepWriter out, ShardRows rows) {
         out.texts(rows.columns());
         out.integer(rows.nearest());
         out.list(rows.rows(), row -> {
@@ -31,11 +36,9 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
             out.number(row.distance());
         });
         out.texts(rows.warnings());
-        return out.finish();
     }
 
-    private static ShardRows read(RespValue reply) {
-        StepReader in = new StepReader(reply);
+    static ShardRows read(StepReader in) {
         return new ShardRows(
                 in.texts(),
                 in.integer(),

@@ -18,23 +18,26 @@ record ShardedSearch(SearchCommands commands, Indexes indexes) implements Sharde
         SearchRequest request = commands.parse(call.args());
         indexes.requireForQuery(call, call.args().text(1));
         return (resumed, replies) -> commands.finish(
-                resumed, request, replies.stream().map(ShardedSearch::read).toList());
+                resumed, request, replies.stream().map(StepReader::new).map(ShardedSearch::read).toList());
     }
 
     @Override
     public CallOutcome step(Call call, Shards.Step step) {
         ShardHits hits = commands.shard(call, commands.parse(call.args()), step::includes);
         StepWriter out = new StepWriter(call.reply());
+        write(out, hits);
+        return out.finish();
+    }
+
+    static void write(StepWriter out, ShardHits hits) {
         out.integer(hits.total());
         out.integer(hits.nearest());
         out.texts(hits.leadingFields());
         out.list(hits.hits(), hit -> write(out, hit));
         out.texts(hits.warnings());
-        return out.finish();
     }
 
-    private static ShardHits read(RespValue reply) {
-        StepReader in = new StepReader(reply);
+    static ShardHits read(StepReader in) {
         return new ShardHits(in.integer(), in.integer(), in.texts(), in.list(() -> readHit(in)), in.texts());
     }
 

@@ -67,7 +67,17 @@ public final class SearchRequest {
         }
     }
 
-    boolean hasContent() {
+    public QueryOptions options() {
+        return options;
+    }
+
+    /** Returns true if the reply or its order needs the scores. */
+    public boolean isScored() {
+        return withScores || (sortBy == null && limit > 0);
+    }
+
+    /** Returns true if the reply holds the fields of the documents. */
+    public boolean hasContent() {
         return !noContent && (returned == null || !returned.isEmpty());
     }
 

@@ -65,10 +65,9 @@ final class ShardSearch {
     }
 
     ShardHits run(Predicate<byte[]> keyFilter) {
-        boolean scored = request.withScores || (request.sortBy == null && request.limit > 0);
         List<Match> matches = query.run(
                 new VectorQueries(index),
-                scored,
+                request.isScored(),
                 document -> keyFilter.test(Bytes.latin1(document.key())),
                 call::hasMemoryFor);
         VectorClause knn = query.knn();

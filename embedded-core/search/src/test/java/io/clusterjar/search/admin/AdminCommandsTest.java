@@ -35,7 +35,6 @@ class AdminCommandsTest {
     @CsvSource({
         "FT.CREATE i ON JSON SCHEMA $.a TEXT, needs the JSON module",
         "FT.CREATE i LANGUAGE chinese SCHEMA a TEXT, LANGUAGE chinese is not supported",
-        "FT.HYBRID i SEARCH a, FT.HYBRID is not supported",
         "FT.ADD i d 1 FIELDS a b, FT.ADD is not supported",
         "FT.CONFIG SET WORKERS 2, Only the default value of WORKERS",
         "CONFIG SET search-workers 2, only the default value"
