@@ -134,7 +134,7 @@ final class Pipeline {
                     Work.ROW_BYTES + (long) Work.ENTRY_BYTES * document.fields().size());
             return new Row(new LinkedHashMap<>(document.fields()), document.terms());
         };
-        return nearest >= 0 || countsAll ? deferred(() -> drain(source)) : source;
+        return countsAll ? deferred(() -> drain(source)) : source;
     }
 
     private Stage append(Stage input, Step step) {

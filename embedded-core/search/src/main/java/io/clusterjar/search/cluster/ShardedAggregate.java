@@ -3,7 +3,6 @@ package io.clusterjar.search.cluster;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.module.Shards;
-import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.search.aggregate.AggregateCommands;
 import io.clusterjar.search.aggregate.AggregateRequest;
 import io.clusterjar.search.aggregate.ShardRows;
@@ -16,7 +15,12 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
         AggregateRequest request = commands.parse(call);
         indexes.requireForQuery(call, call.args().text(1));
         return (resumed, replies) -> commands.finish(
-                resumed, request, replies.stream().map(StepReader::new).map(ShardedAggregate::read).toList());
+                resumed,
+                request,
+                replies.stream()
+                        .map(StepReader::new)
+                        .map(ShardedAggregate::read)
+                        .toList());
     }
 
     @Override

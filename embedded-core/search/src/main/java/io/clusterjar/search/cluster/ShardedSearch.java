@@ -3,7 +3,6 @@ package io.clusterjar.search.cluster;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.module.Shards;
-import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.query.Explanation;
 import io.clusterjar.search.result.Hit;
@@ -18,7 +17,9 @@ record ShardedSearch(SearchCommands commands, Indexes indexes) implements Sharde
         SearchRequest request = commands.parse(call.args());
         indexes.requireForQuery(call, call.args().text(1));
         return (resumed, replies) -> commands.finish(
-                resumed, request, replies.stream().map(StepReader::new).map(ShardedSearch::read).toList());
+                resumed,
+                request,
+                replies.stream().map(StepReader::new).map(ShardedSearch::read).toList());
     }
 
     @Override

@@ -28,7 +28,8 @@ final class Fusion {
         if (!isLinear && !method.equals("RRF")) {
             throw new CommandError("COMBINE " + method + " is not supported, use RRF or LINEAR");
         }
-        boolean counted = args.hasNext() && !Double.isNaN(Arguments.toDouble(args.rest().get(0)));
+        boolean counted =
+                args.hasNext() && !Double.isNaN(Arguments.toDouble(args.rest().get(0)));
         if (counted) {
             parseOptions(new Arguments(args.nextList(method)), method);
         }

@@ -105,7 +105,10 @@ public final class HybridCommands implements CommandGroup {
         List<String> warnings = new ArrayList<>();
         for (ShardRankings shard : shards) {
             for (ShardRows.Document row : shard.rows().rows()) {
-                loaded.put(Objects.requireNonNull(row.fields().get(FieldLoader.KEY)).text(), row.fields());
+                loaded.put(
+                        Objects.requireNonNull(row.fields().get(FieldLoader.KEY))
+                                .text(),
+                        row.fields());
             }
             columns.addAll(shard.rows().columns());
             warnings.addAll(shard.text().warnings());
@@ -115,8 +118,8 @@ public final class HybridCommands implements CommandGroup {
                 .sorted(Comparator.comparingDouble(entry -> -entry.getValue().fused))
                 .map(entry -> row(request, loaded.getOrDefault(entry.getKey(), Map.of()), entry.getValue()))
                 .toList();
-        Batch batch = aggregations.evaluate(
-                call, aggregation(request), List.of(new ShardRows(columns, -1, rows, warnings)));
+        Batch batch =
+                aggregations.evaluate(call, aggregation(request), List.of(new ShardRows(columns, -1, rows, warnings)));
         return write(call.reply(), batch);
     }
 
@@ -154,10 +157,15 @@ public final class HybridCommands implements CommandGroup {
     }
 
     private static List<Hit> best(
-            List<ShardRankings> shards, Function<ShardRankings, ShardHits> ranking, ToDoubleFunction<Hit> order, long limit) {
+            List<ShardRankings> shards,
+            Function<ShardRankings, ShardHits> ranking,
+            ToDoubleFunction<Hit> order,
+            long limit) {
         return shards.stream()
                 .flatMap(shard -> ranking.apply(shard).hits().stream())
-                .sorted(Comparator.comparingDouble(order).thenComparingInt(Hit::documentId).thenComparing(Hit::key))
+                .sorted(Comparator.comparingDouble(order)
+                        .thenComparingInt(Hit::documentId)
+                        .thenComparing(Hit::key))
                 .limit(limit)
                 .toList();
     }

@@ -83,7 +83,8 @@ public final class HybridRequest {
             default -> throw unknown(new Arguments(before), "FT.HYBRID");
         }
         boolean isShared = option.equals("PARAMS") || option.equals("TIMEOUT") || option.equals("DIALECT");
-        (isShared ? shared : steps).addAll(before.subList(0, before.size() - args.rest().size()));
+        (isShared ? shared : steps)
+                .addAll(before.subList(0, before.size() - args.rest().size()));
     }
 
     /** Returns true if the rows hold the key, or the score under its default name. LOAD replaces these defaults. */

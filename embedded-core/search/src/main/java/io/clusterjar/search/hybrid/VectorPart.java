@@ -92,7 +92,8 @@ final class VectorPart {
 
     /** Parses a bare filter, or a count followed by the filter and its policy. */
     private void parseFilter(Arguments args) {
-        if (args.rest().size() < 2 || Double.isNaN(Arguments.toDouble(args.rest().get(0)))) {
+        if (args.rest().size() < 2
+                || Double.isNaN(Arguments.toDouble(args.rest().get(0)))) {
             filter = args.next("FILTER");
             return;
         }

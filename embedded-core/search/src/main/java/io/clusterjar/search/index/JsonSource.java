@@ -73,6 +73,11 @@ record JsonSource(JsonValue root) implements Source {
     @Override
     public byte @Nullable [][] vectors(Field field, VectorIndex index) {
         List<JsonValue> selected = select(field);
+        for (JsonValue value : selected) {
+            if (value != JsonNull.NULL && !(value instanceof JsonArray)) {
+                throw wrongType(value);
+            }
+        }
         return selected.isEmpty() ? null : index.fromJson(selected);
     }
 

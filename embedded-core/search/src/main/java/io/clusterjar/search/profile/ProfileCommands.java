@@ -150,7 +150,8 @@ public final class ProfileCommands implements CommandGroup {
 
     private static void writeRoot(Reply reply, Query query, long matches) {
         String kind = query.rootKind();
-        boolean isTerm = (kind.equals("TEXT") || kind.equals("TAG")) && query.words().size() == 1;
+        boolean isTerm =
+                (kind.equals("TEXT") || kind.equals("TAG")) && query.words().size() == 1;
         reply.map(isTerm ? 5 : 3);
         text(reply, "Type", kind);
         if (isTerm) {

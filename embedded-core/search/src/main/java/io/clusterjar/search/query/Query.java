@@ -77,7 +77,7 @@ public final class Query {
         if (root.clause instanceof Operator operator) {
             return switch (operator) {
                 case AND, PHRASE -> "INTERSECT";
-                case OR -> "UNION";
+                case OR -> isExpandedTerm(root) ? "TEXT" : "UNION";
                 case NOT, OPTIONAL -> operator.name();
                 case ALL -> "WILDCARD";
                 case NONE -> "EMPTY";
@@ -143,6 +143,12 @@ public final class Query {
                 action.accept(document, hit);
             }
         }
+    }
+
+    private static boolean isExpandedTerm(Node union) {
+        return union.children.stream()
+                .skip(1)
+                .allMatch(child -> child.clause instanceof Clause.Term term && term.isExpansion());
     }
 
     private void collect(Node node) {

@@ -62,6 +62,7 @@ public final class SearchRequest {
             }
             at = next;
         }
+        limit = Math.max(0, Math.min(limit, config.maxSearchResults() - offset));
         if (options.explainScore() && !withScores) {
             throw new CommandError("EXPLAINSCORE must be accompanied with WITHSCORES");
         }
@@ -83,7 +84,7 @@ public final class SearchRequest {
 
     /** Returns the number of hits up to the end of the page. */
     long pageEnd() {
-        return offset + Math.min(limit, Long.MAX_VALUE - offset);
+        return offset + limit;
     }
 
     private int parseOption(List<String> texts, int at) {

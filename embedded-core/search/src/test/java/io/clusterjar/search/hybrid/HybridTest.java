@@ -24,7 +24,9 @@ class HybridTest {
 
     /** The text ranking is a, b. The vector ranking is c, b, d, a, at the distances 0, 1, 4 and 9. */
     private static void fill(LocalClient client) {
-        send(client, "FT.CREATE i SCORE_FIELD s SCHEMA t TEXT g TAG v VECTOR HNSW 6 TYPE UINT8 DIM 1 DISTANCE_METRIC L2");
+        send(
+                client,
+                "FT.CREATE i SCORE_FIELD s SCHEMA t TEXT g TAG v VECTOR HNSW 6 TYPE UINT8 DIM 1 DISTANCE_METRIC L2");
         send(client, "HSET a t fox g x s 1 v 3");
         send(client, "HSET b t fox g x s 0.5 v 1");
         send(client, "HSET c t dog g y s 1 v 0");
@@ -55,12 +57,15 @@ class HybridTest {
                         client,
                         FOX + "YIELD_SCORE_AS ts VSIM @v $q KNN 4 K 2 EF_RUNTIME 5 YIELD_SCORE_AS vs"
                                 + " COMBINE LINEAR 6 ALPHA 1 BETA 4 YIELD_SCORE_AS all"))
-                .isEqualTo("[[__key, c, vs, 1, all, 4], [__key, b, ts, 0.5, vs, 0.5, all, 2.5], [__key, a, ts, 1, all, 1]]");
+                .isEqualTo(
+                        "[[__key, c, vs, 1, all, 4], [__key, b, ts, 0.5, vs, 0.5, all, 2.5], [__key, a, ts, 1, all, 1]]");
     }
 
     @Test
     void shouldFilterOnlyTheVectorRanking() {
-        assertThat(rows(client, FOX + "VSIM @v $q RANGE 4 RADIUS 1 EPSILON 0.0001 FILTER @g:{y} LOAD 1 @__key SORTBY 1 @__key"))
+        assertThat(rows(
+                        client,
+                        FOX + "VSIM @v $q RANGE 4 RADIUS 1 EPSILON 0.0001 FILTER @g:{y} LOAD 1 @__key SORTBY 1 @__key"))
                 .isEqualTo("[[__key, a], [__key, b], [__key, c]]");
         assertThat(rows(client, "SEARCH none VSIM @v $q KNN 2 K 1 FILTER 3 @g:{x} POLICY ADHOC LOAD 1 @v NOSORT"))
                 .isEqualTo("[[v, 1]]");
@@ -75,18 +80,21 @@ class HybridTest {
     @Test
     void shouldFuseTheGlobalRankingsInACluster() {
         String query = FOX + "VSIM @v $q KNN 2 K 3 COMBINE RRF 4 CONSTANT 1 WINDOW 2 LOAD 2 @__key @__score";
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().modules(RedisModule.SEARCH).start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().modules(RedisModule.SEARCH).start();
                 LocalClient clusterClient = cluster.client()) {
             fill(clusterClient);
 
             assertThat(rows(clusterClient, query))
-                    .isEqualTo("[[__key, b, __score, 0.666666666667], [__key, a, __score, 0.5], [__key, c, __score, 0.5]]");
+                    .isEqualTo(
+                            "[[__key, b, __score, 0.666666666667], [__key, a, __score, 0.5], [__key, c, __score, 0.5]]");
         }
     }
 
     @Test
     void shouldRefuseByName() {
-        assertThat(rows(client, FOX + "VSIM @v $q COMBINE RRF 2 WINDOW " + Fusion.MAX_WINDOW)).contains("__key, d");
+        assertThat(rows(client, FOX + "VSIM @v $q COMBINE RRF 2 WINDOW " + Fusion.MAX_WINDOW))
+                .contains("__key, d");
         assertThatThrownBy(() -> rows(client, FOX + "VSIM @v $q COMBINE RRF 2 WINDOW " + (Fusion.MAX_WINDOW + 1)))
                 .hasMessageContaining("WINDOW");
         assertThatThrownBy(() -> rows(client, FOX + "VSIM @v $q KNN 2 SHARD_K_RATIO 0.5"))
@@ -96,7 +104,9 @@ class HybridTest {
     }
 
     private static String rows(LocalClient client, String clauses) {
-        return ((List<?>) send(client, "FT.HYBRID i " + clauses + " PARAMS 2 q 0")).get(3).toString();
+        return ((List<?>) send(client, "FT.HYBRID i " + clauses + " PARAMS 2 q 0"))
+                .get(3)
+                .toString();
     }
 
     private static Object send(LocalClient client, String command) {

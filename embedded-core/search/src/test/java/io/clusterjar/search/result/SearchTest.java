@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
-import io.clusterjar.RedisModule;
 import io.clusterjar.RedisErrorException;
+import io.clusterjar.RedisModule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -21,9 +21,8 @@ import org.junit.jupiter.api.TestInstance;
 /** What the recordings of FT.SEARCH and the word commands do not show. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SearchTest {
-    private final EmbeddedRedis redis = EmbeddedRedis.builder()
-            .modules(RedisModule.JSON, RedisModule.SEARCH)
-            .start();
+    private final EmbeddedRedis redis =
+            EmbeddedRedis.builder().modules(RedisModule.SEARCH).start();
     private final LocalClient client = redis.client();
 
     @AfterAll
@@ -41,11 +40,11 @@ class SearchTest {
     }
 
     @Test
-    void shouldHighlightARenamedFieldOfAJsonDocument() {
-        send("FT.CREATE j ON JSON SCHEMA $.name AS name TEXT");
-        client.execute("JSON.SET", "d", "$", "{\"name\":\"Two running foxes\"}");
+    void shouldHighlightARenamedField() {
+        send("FT.CREATE j PREFIX 1 d SCHEMA caption AS name TEXT");
+        client.execute("HSET", "d", "caption", "Two running foxes");
 
-        assertThat(send("FT.SEARCH j fox RETURN 3 $.name AS title HIGHLIGHT FIELDS 1 name TAGS < >"))
+        assertThat(send("FT.SEARCH j fox RETURN 3 name AS title HIGHLIGHT FIELDS 1 name TAGS < >"))
                 .isEqualTo("[1, d, [title, Two running <foxes>]]");
     }
 
@@ -57,7 +56,8 @@ class SearchTest {
 
     @Test
     void shouldAddLoadedFieldsToTheDocument() {
-        assertThat(send("FT.SEARCH i foxes VERBATIM LOAD 3 @n AS m")).isEqualTo("[1, b, [m, 1, t, foxes, n, 1, v, zz]]");
+        assertThat(send("FT.SEARCH i foxes VERBATIM LOAD 3 @n AS m"))
+                .isEqualTo("[1, b, [m, 1, t, foxes, n, 1, v, zz]]");
     }
 
     @Test
@@ -111,11 +111,15 @@ class SearchTest {
         List<String> accepted = new ArrayList<>();
         for (int round = 0; round < 6000; round++) {
             StringBuilder command = new StringBuilder(commands.get(round % commands.size()));
-            random.ints(random.nextInt(6), 0, words.length).forEach(i -> command.append(' ').append(words[i]));
+            random.ints(random.nextInt(6), 0, words.length)
+                    .forEach(i -> command.append(' ').append(words[i]));
             String[] args = command.toString().split(" (?![^\\[]*])", 0);
             Throwable refusal = catchThrowable(() -> accepted.add(String.valueOf(client.execute(args))));
             if (refusal != null) {
-                assertThat(refusal).as("%s", command).isInstanceOf(RedisErrorException.class).hasMessageNotContaining("Exception");
+                assertThat(refusal)
+                        .as("%s", command)
+                        .isInstanceOf(RedisErrorException.class)
+                        .hasMessageNotContaining("Exception");
             }
         }
         assertThat(accepted).hasSizeGreaterThan(400);
