@@ -38,9 +38,8 @@ final class LegacyConfig {
                 new Option("FORK_GC_CLEAN_NUMERIC_EMPTY_NODES", null, "true"),
                 new Option("_FORK_GC_CLEAN_NUMERIC_EMPTY_NODES", null, "true"),
                 new Option("UPGRADE_INDEX", null, "Upgrade config for upgrading"),
-                // The options of Redis' cluster coordinator, which has a TIMEOUT of its own.
+                // The options of Redis' cluster coordinator, without its second TIMEOUT: Jedis rejects duplicates.
                 new Option("PARTITIONS", null, "AUTO"),
-                new Option("TIMEOUT", null, "0"),
                 new Option("OSS_GLOBAL_PASSWORD", null, "Password: *******"),
                 new Option("CONN_PER_SHARD", null, "0"),
                 new Option("CURSOR_REPLY_THRESHOLD", null, "1"),

@@ -107,6 +107,11 @@ public final class Index {
 
     void countUse(long nowMs) {
         useCount++;
+        touch(nowMs);
+    }
+
+    /** Restarts the idle time of a temporary index. */
+    void touch(long nowMs) {
         lastUseMs = nowMs;
     }
 

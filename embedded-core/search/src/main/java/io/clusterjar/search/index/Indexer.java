@@ -124,6 +124,7 @@ final class Indexer {
         }
         if (content != null) {
             Document document = index.add(key, content, deadlineMs);
+            index.touch(nowMs);
             if (deadlineMs != Long.MAX_VALUE) {
                 expiring.add(document);
             }

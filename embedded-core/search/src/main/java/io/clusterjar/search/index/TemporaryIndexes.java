@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Drops each {@code TEMPORARY} index, with its documents, once no command has used it for its idle time. A replica
- * waits for its master's command, but keeps the timer in case it is promoted.
+ * Drops each {@code TEMPORARY} index, with its documents, after an idle time without a command or a new document. A
+ * replica waits for its master's command, but keeps the timer in case it is promoted.
  */
 final class TemporaryIndexes {
     private final ModuleContext context;

@@ -2,6 +2,7 @@ package io.clusterjar.search.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.ChronicleStorage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.EmbeddedCluster;
@@ -12,11 +13,13 @@ import io.clusterjar.LocalClient;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -162,6 +165,21 @@ class IndexMaintenanceTest {
         }
     }
 
+    @Test
+    void shouldRestoreDefinitionsWhenValuesAreOffHeap(@TempDir Path directory) {
+        try (EmbeddedRedis redis = builder()
+                .storage(ChronicleStorage.at(directory).expecting(100, 100))
+                .start()) {
+            ClusterNode node = redis.initialMaster();
+            define(node);
+
+            node.restart();
+            redis.await().until("the load", () -> info(node).contains("\nloading:0"));
+
+            assertDefined(node);
+        }
+    }
+
     private static String info(ClusterNode node) {
         return String.valueOf(run(node, "INFO persistence"));
     }
@@ -213,17 +231,22 @@ class IndexMaintenanceTest {
         }
     }
 
-    @Test
-    void shouldMoveDocumentsWhenSlotMigrates() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldMoveDocumentsWhenSlotMigrates(boolean isAtomic) {
         try (EmbeddedCluster cluster =
                 configure(EmbeddedCluster.builder().masters(2).replicas(1)).startStepped(1)) {
-            cluster.masters().forEach(master -> run(master, CREATE.replace("FT.CREATE", "FT._CREATEIFNX")));
             ClusterNode source = cluster.masterOf("d1");
             ClusterNode target =
                     cluster.masters().get(source.equals(cluster.masters().get(0)) ? 1 : 0);
-            run(source, "HSET d1 t word");
+            run(source, CREATE, "HSET d1 t word");
 
-            cluster.reshard("d1").to(target);
+            if (isAtomic) {
+                cluster.reshard("d1").atomically().to(target);
+            } else {
+                cluster.reshard("d1").to(target);
+            }
+            cluster.await().until("the removal of the moved key", () -> source.keyCount() == 0);
             cluster.await().replicated();
 
             assertThat(keysOf(source, "i")).isEmpty();
@@ -239,6 +262,8 @@ class IndexMaintenanceTest {
             run(redis.initialMaster(), "FT.CREATE i PREFIX 1 d TEMPORARY 10 SCHEMA g TAG", "HSET d1 g a", "HSET x g a");
             redis.clock().advance(Duration.ofSeconds(8));
             run(redis.initialMaster(), "FT.SEARCH i *");
+            redis.clock().advance(Duration.ofSeconds(8));
+            run(redis.initialMaster(), "HSET d2 g a");
             redis.clock().advance(Duration.ofSeconds(8));
             assertThat(run(redis.initialMaster(), "FT._LIST")).isEqualTo(List.of("i"));
 
