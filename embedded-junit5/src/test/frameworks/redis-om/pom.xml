@@ -35,6 +35,18 @@
       <groupId>com.redis.om</groupId>
       <artifactId>redis-om-spring</artifactId>
       <version>2.0.7</version>
+      <exclusions>
+        <!-- Native libraries for embedding models, which these tests do not use. -->
+        <exclusion>
+          <groupId>com.redis</groupId>
+          <artifactId>redisvl</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>7.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -56,6 +68,11 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
+        <configuration>
+          <parameters>true</parameters>
+          <!-- Generates the metamodel, such as Product$. -->
+          <proc>full</proc>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -46,6 +46,12 @@
       <artifactId>jackson-databind</artifactId>
       <version>3.1.0</version>
     </dependency>
+    <!-- Lettuce's JSON commands need Jackson 2. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.20.1</version>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

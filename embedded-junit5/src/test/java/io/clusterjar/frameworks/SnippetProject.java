@@ -30,7 +30,7 @@ final class SnippetProject {
     static final int TIMEOUT_MINUTES = 10;
 
     private static final Pattern CLUSTERJAR_AND_DEPENDENCIES =
-            Pattern.compile("(clusterjar|agrona|jctools|jspecify)-.*(?<!-tests)\\.jar");
+            Pattern.compile("(clusterjar|agrona|jctools|jspecify|opennlp|commons-codec)-.*(?<!-tests)\\.jar");
 
     private final String name;
     private final List<String> options;
@@ -153,7 +153,11 @@ final class SnippetProject {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path target = to.resolve(from.relativize(file).toString().replace('\\', '/'));
                 Files.createDirectories(target.getParent());
-                Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
+                if (target.getParent().endsWith("services") && Files.exists(target)) {
+                    Files.writeString(target, Files.readString(target) + "\n" + Files.readString(file));
+                } else {
+                    Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
+                }
             }
         }
     }
