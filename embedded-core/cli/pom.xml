@@ -96,6 +96,13 @@
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>all</shadedClassifierName>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <!-- clusterjar-search contains the classes that it needs. -->
+                <excludes>
+                  <exclude>org.apache.opennlp:*</exclude>
+                  <exclude>commons-codec:*</exclude>
+                </excludes>
+              </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>

@@ -25,6 +25,19 @@
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-core</artifactId>
     </dependency>
+    <!-- Only for lib/. A project that depends on the server chooses its own modules. -->
+    <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-json</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-search</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
 
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -79,6 +92,8 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <!-- clusterjar-search contains the classes that it needs. -->
+              <excludeArtifactIds>opennlp-tools,commons-codec</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
               <silent>true</silent>
