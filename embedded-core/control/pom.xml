@@ -36,6 +36,16 @@
     </dependency>
 
     <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-json</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-search</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

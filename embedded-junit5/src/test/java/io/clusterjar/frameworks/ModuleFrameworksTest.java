@@ -27,7 +27,8 @@ class ModuleFrameworksTest {
 
     @Test
     void shouldRunTheRepositoriesOfRedisOmSpring() throws Exception {
-        SnippetProject.named("redis-om").verify(directory, "RepositoriesTest.shouldQueryDocuments", "RepositoriesTest.shouldQueryHashes");
+        SnippetProject.named("redis-om")
+                .verify(directory, "RepositoriesTest.shouldQueryDocuments", "RepositoriesTest.shouldQueryHashes");
     }
 
     @Test

@@ -91,6 +91,20 @@ class EdgePropertiesTest {
     }
 
     @Test
+    void shouldLoadTheModulesOfEitherProperty() {
+        try (ConfigurableApplicationContext edge =
+                        application("clusterjar.edge.modules=json").run();
+                ConfigurableApplicationContext test = application(
+                                "clusterjar.edge.enabled=false", "clusterjar.enabled=true", "clusterjar.modules=json")
+                        .run()) {
+            assertThat(edge.getBean(EdgeRedis.class).client().execute("JSON.SET", "k", "$", "1"))
+                    .isEqualTo("OK");
+            assertThat(test.getBean(RedisDeployment.class).node(0).execute("JSON.SET", "k", "$", "1"))
+                    .isEqualTo("OK");
+        }
+    }
+
+    @Test
     void shouldBindEveryOptionFromItsPropertyAndItsVariable() {
         for (EdgeOption option : EdgeOptions.ALL) {
             boolean isMap = option.kind() == EdgeOption.Kind.PARAMETERS;

@@ -64,8 +64,9 @@ class EverySettingTest {
             String name = property.getName();
             if (!name.equals("enabled")) {
                 String key = name.equals("config") ? "config.hz" : name;
-                DeploymentDescription description =
-                        bind(Map.of("clusterjar." + key, name.equals("version") ? "valkey-9.1" : "5"));
+                DeploymentDescription description = bind(Map.of(
+                        "clusterjar." + key,
+                        Map.of("version", "valkey-9.1", "modules", "json").getOrDefault(name, "5")));
 
                 assertThat(description.get(name)).as(name).isNotNull().isNotEqualTo(defaults.get(name));
             }

@@ -78,11 +78,12 @@ class UpCommandTest {
     void shouldApplyTheFilesWhenTheyAreGiven() throws Exception {
         Path config = Files.writeString(files.resolve("redis.conf"), "maxmemory-policy allkeys-lru\r\nport 1\r\n");
         Path acl = Files.writeString(files.resolve("users.acl"), "user default off\nuser shop on >pw ~* &* +@all\n");
-        Path data = Files.writeString(files.resolve("data.txt"), "SET cart:42 book\n");
+        Path data = Files.writeString(files.resolve("data.txt"), "SET cart:42 book\nJSON.SET prices $ [1]\n");
         try (Invocation up = up(
                         "--json",
                         "--standalone",
                         "--server-version=valkey-9.1",
+                        "--modules=json,search",
                         "--config-file=" + config,
                         "--acl-file=" + acl,
                         "--initial-data=" + data,
@@ -92,6 +93,8 @@ class UpCommandTest {
             jedis.auth("shop", "pw");
 
             assertThat(jedis.get("cart:42")).isEqualTo("book");
+            assertThat(jedis.type("prices")).isEqualTo("ReJSON-RL");
+            assertThat(jedis.info("modules")).contains("name=search");
             assertThat(jedis.configGet("maxmemory-policy", "hz", "timeout").values())
                     .containsExactlyInAnyOrder("allkeys-lru", "20", "99");
             assertThat(jedis.info("server")).contains("valkey_version:9.1");

@@ -149,6 +149,8 @@ class DependentModulesTest {
                 "embedded-core/junit4",
                 "embedded-junit5",
                 "embedded-spring",
+                "embedded-core/json",
+                "embedded-core/search",
                 "embedded-core/edge",
                 "embedded-core/control",
                 "embedded-core/cli",

@@ -26,8 +26,8 @@ class CommandsPageTest {
             # Commands
 
             A node implements all %d commands and subcommands of Redis 7.2, and those that its
-            [server version](../guides/server-versions.md) [adds](#later-versions). It has no modules. A linked command has a
-            documented difference from Redis. This page is generated from the command catalogues.
+            [server version](../guides/server-versions.md) [adds](#later-versions). [Modules](../guides/modules.md) add more. A
+            linked command has a documented difference from Redis. This page is generated from the command catalogues.
             """;
 
     /** The heading in {@code differences-from-redis.md} that covers each command. */

@@ -4,18 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.json.JsonModule;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.runtime.RealTimeRuntime;
+import io.clusterjar.search.SearchModule;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jctools.queues.MessagePassingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /** Runs the server as a named module. */
@@ -52,9 +57,45 @@ class ModulePathTest {
         }
     }
 
-    private static String modulePath() throws URISyntaxException {
+    @Test
+    void shouldFindJsonAndSearchOnTheModulePath(@TempDir Path directory) throws Exception {
+        int port = ForkedServer.freePorts(1).get(0);
+        List<String> launch = List.of(
+                "-p",
+                modulePath(JsonModule.class, SearchModule.class),
+                "-m",
+                "io.clusterjar.server/io.clusterjar.server.Main");
+        String arguments = "--bind 127.0.0.1 --port " + port + " --modules json --loadmodule /absent/redisearch.so";
+
+        try (ForkedServer server = ForkedServer.start(directory, launch, arguments.split(" ", -1))) {
+            server.awaitLine("Ready to accept connections");
+            try (Jedis jedis = ForkedServer.client(port)) {
+                assertThat(jedis.commandInfo("json.set", "FT.SEARCH").values())
+                        .hasSize(2)
+                        .doesNotContainNull();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --modules json             | add the dependency io.clusterjar:clusterjar-json
+            --modules=json,graph       | --modules=graph is not one of [json, search]
+            --modules json --sentinel  | --modules cannot be combined with --sentinel
+            """)
+    void shouldExitWhenAModuleCannotBeLoaded(String option, String message, @TempDir Path directory) throws Exception {
+        List<String> launch = List.of("-p", modulePath(), "-m", "io.clusterjar.server/io.clusterjar.server.Main");
+
+        try (ForkedServer server =
+                ForkedServer.start(directory, launch, ("--bind 127.0.0.1 " + option).split(" ", -1))) {
+            assertThat(server.awaitExit()).isEqualTo(1);
+            assertThat(server.printed).anyMatch(line -> line.contains(message));
+        }
+    }
+
+    private static String modulePath(Class<?>... more) throws URISyntaxException {
         StringJoiner path = new StringJoiner(File.pathSeparator);
-        for (Class<?> type : MODULES) {
+        for (Class<?> type : Stream.concat(MODULES.stream(), Stream.of(more)).toList()) {
             path.add(Path.of(type.getProtectionDomain()
                             .getCodeSource()
                             .getLocation()

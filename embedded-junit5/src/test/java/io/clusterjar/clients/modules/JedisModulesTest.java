@@ -4,8 +4,8 @@ import static io.clusterjar.RedisModule.JSON;
 import static io.clusterjar.RedisModule.SEARCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.Await.MasterAwait;
 import io.clusterjar.Await;
+import io.clusterjar.Await.MasterAwait;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -51,7 +51,8 @@ class JedisModulesTest {
     private static UnifiedJedis connect(EmbeddedRedis redis, RedisProtocol protocol) {
         return RedisClient.builder()
                 .hostAndPort(redis.node(0).host(), redis.node(0).port())
-                .clientConfig(DefaultJedisClientConfig.builder().protocol(protocol).build())
+                .clientConfig(
+                        DefaultJedisClientConfig.builder().protocol(protocol).build())
                 .build();
     }
 
@@ -63,7 +64,12 @@ class JedisModulesTest {
             Path2 items = Path2.of("items");
             jedis.jsonSet("cart", "{\"owner\":\"ann\",\"paid\":false,\"total\":1,\"items\":[1]}");
 
-            assertThat(jedis.jsonSet("cart", Path2.ROOT_PATH, "{}", JsonSetParams.jsonSetParams().nx())).isNull();
+            assertThat(jedis.jsonSet(
+                            "cart",
+                            Path2.ROOT_PATH,
+                            "{}",
+                            JsonSetParams.jsonSetParams().nx()))
+                    .isNull();
             assertThat(jedis.jsonArrAppend("cart", items, 2, 3)).containsExactly(3L);
             assertThat(jedis.jsonArrIndex("cart", items, 3)).containsExactly(2L);
             assertThat(jedis.jsonArrPop("cart", items)).containsExactly(3.0);
@@ -71,9 +77,12 @@ class JedisModulesTest {
             assertThat(jedis.jsonStrAppend("cart", Path2.of("owner"), "a")).containsExactly(4L);
             assertThat(jedis.jsonNumIncrBy("cart", Path2.of("total"), 1.5)).hasToString("[2.5]");
             assertThat(jedis.jsonType("cart", items)).containsExactly(List.class);
-            assertThat(jedis.jsonObjKeys("cart", Path2.ROOT_PATH)).containsExactly(List.of("owner", "paid", "total", "items"));
-            assertThat(jedis.jsonMerge("cart", Path2.ROOT_PATH, "{\"paid\":null}")).isEqualTo("OK");
-            assertThat(jedis.jsonGet("cart")).isEqualTo(Map.of("owner", "anna", "total", 2.5, "items", List.of(1.0, 2.0)));
+            assertThat(jedis.jsonObjKeys("cart", Path2.ROOT_PATH))
+                    .containsExactly(List.of("owner", "paid", "total", "items"));
+            assertThat(jedis.jsonMerge("cart", Path2.ROOT_PATH, "{\"paid\":null}"))
+                    .isEqualTo("OK");
+            assertThat(jedis.jsonGet("cart"))
+                    .isEqualTo(Map.of("owner", "anna", "total", 2.5, "items", List.of(1.0, 2.0)));
             assertThat(jedis.jsonMGet(items, "cart", "none")).hasToString("[[[1,2]], null]");
             assertThat(jedis.jsonDel("cart", Path2.of("$.items[?(@ > 1)]"))).isEqualTo(1);
         }
@@ -87,9 +96,11 @@ class JedisModulesTest {
             addProducts(jedis);
             assertQueries(jedis);
 
-            AggregationResult first = jedis.ftAggregate("products", new AggregationBuilder().load("@price").cursor(5));
+            AggregationResult first = jedis.ftAggregate(
+                    "products", new AggregationBuilder().load("@price").cursor(5));
             assertThat(first.getRows()).hasSize(5);
-            assertThat(jedis.ftCursorRead("products", first.getCursorId(), 5).getRows()).hasSize(PRODUCTS - 5);
+            assertThat(jedis.ftCursorRead("products", first.getCursorId(), 5).getRows())
+                    .hasSize(PRODUCTS - 5);
             assertThat(jedis.ftInfo("products").get("num_docs")).hasToString("" + PRODUCTS);
             assertThat(jedis.ftTagVals("products", "color")).containsOnly("red", "blue");
             assertThat(jedis.ftSpellCheck("products", "shoez").get("shoez")).containsKey("shoes");
@@ -104,7 +115,10 @@ class JedisModulesTest {
     }
 
     @Test
-    @RedisCluster(masters = 3, replicas = 1, modules = {JSON, SEARCH})
+    @RedisCluster(
+            masters = 3,
+            replicas = 1,
+            modules = {JSON, SEARCH})
     void shouldSearchAllShardsAfterAFailover(EmbeddedCluster cluster, UnifiedJedis jedis) {
         assertSurvivesFailover(cluster, await -> await.masterOf("product:1"), jedis);
     }
@@ -115,7 +129,8 @@ class JedisModulesTest {
         assertSurvivesFailover(redis, await -> await.masterNamed("mymaster"), jedis);
     }
 
-    private static void assertSurvivesFailover(RedisDeployment redis, Function<Await, MasterAwait> owner, UnifiedJedis jedis) {
+    private static void assertSurvivesFailover(
+            RedisDeployment redis, Function<Await, MasterAwait> owner, UnifiedJedis jedis) {
         addProducts(jedis);
         assertQueries(jedis);
         redis.await().replicated();
@@ -126,7 +141,9 @@ class JedisModulesTest {
 
         redis.await().untilAsserted(() -> {
             jedis.jsonSetWithEscape("product:1", Path2.of("name"), "Sandals");
-            assertThat(jedis.ftSearch("products", "sandal").getDocuments()).extracting(Document::getId).containsExactly("product:1");
+            assertThat(jedis.ftSearch("products", "sandal").getDocuments())
+                    .extracting(Document::getId)
+                    .containsExactly("product:1");
             assertQueries(jedis);
         });
     }
@@ -138,14 +155,29 @@ class JedisModulesTest {
                 TextField.of("$.name").as("name"),
                 TagField.of("$.color").as("color"),
                 NumericField.of("$.price").as("price").sortable(),
-                new VectorField("$.shape", VectorField.VectorAlgorithm.HNSW, Map.of("TYPE", "FLOAT32", "DIM", 2, "DISTANCE_METRIC", "L2")).as("shape"));
+                new VectorField(
+                                "$.shape",
+                                VectorField.VectorAlgorithm.HNSW,
+                                Map.of("TYPE", "FLOAT32", "DIM", 2, "DISTANCE_METRIC", "L2"))
+                        .as("shape"));
         for (int i = 0; i < PRODUCTS; i++) {
-            jedis.jsonSetWithEscape("product:" + i, Map.of("name", "Running shoes", "color", i % 3 == 0 ? "red" : "blue", "price", i, "shape", List.of(i, 0)));
+            jedis.jsonSetWithEscape(
+                    "product:" + i,
+                    Map.of(
+                            "name",
+                            "Running shoes",
+                            "color",
+                            i % 3 == 0 ? "red" : "blue",
+                            "price",
+                            i,
+                            "shape",
+                            List.of(i, 0)));
         }
     }
 
     private static void assertQueries(UnifiedJedis jedis) {
-        assertThat(jedis.ftSearch("products", new Query("run @color:{red}").setSortBy("price", false)).getDocuments())
+        assertThat(jedis.ftSearch("products", new Query("run @color:{red}").setSortBy("price", false))
+                        .getDocuments())
                 .extracting(Document::getId)
                 .containsExactly("product:6", "product:3", "product:0");
 
@@ -154,11 +186,14 @@ class JedisModulesTest {
                 .sortBy("distance", SortingOrder.ASC)
                 .returnFields("distance")
                 .dialect(2);
-        assertThat(jedis.ftSearch("products", "@color:{blue}=>[KNN 2 @shape $v AS distance]", nearest).getDocuments())
+        assertThat(jedis.ftSearch("products", "@color:{blue}=>[KNN 2 @shape $v AS distance]", nearest)
+                        .getDocuments())
                 .extracting(found -> found.getId() + " " + found.getString("distance"))
                 .containsExactly("product:4 0.5625", "product:2 1.5625");
 
-        AggregationBuilder totals = new AggregationBuilder().groupBy("@color", Reducers.sum("@price").as("total")).sortBy(SortedField.asc("@total"));
+        AggregationBuilder totals = new AggregationBuilder()
+                .groupBy("@color", Reducers.sum("@price").as("total"))
+                .sortBy(SortedField.asc("@total"));
         assertThat(jedis.ftAggregate("products", totals).getRows())
                 .extracting(row -> row.getString("color") + " " + row.getLong("total"))
                 .containsExactly("red 9", "blue 27");

@@ -4,8 +4,8 @@ import static io.clusterjar.RedisModule.JSON;
 import static io.clusterjar.RedisModule.SEARCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.Await.MasterAwait;
 import io.clusterjar.Await;
+import io.clusterjar.Await.MasterAwait;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -47,7 +47,8 @@ class LettuceModulesTest {
     private static final int PRODUCTS = 9;
 
     private static RedisClient client(EmbeddedRedis redis, ProtocolVersion protocol) {
-        RedisClient client = RedisClient.create(RedisURI.create(redis.node(0).host(), redis.node(0).port()));
+        RedisClient client = RedisClient.create(
+                RedisURI.create(redis.node(0).host(), redis.node(0).port()));
         client.setOptions(ClientOptions.builder().protocolVersion(protocol).build());
         return client;
     }
@@ -59,17 +60,23 @@ class LettuceModulesTest {
         try (RedisClient client = client(redis, protocol)) {
             RedisCommands<String, String> commands = client.connect().sync();
             JsonPath items = JsonPath.of("$.items");
-            commands.jsonSet("cart", JsonPath.ROOT_PATH, "{\"owner\":\"ann\",\"paid\":false,\"total\":1,\"items\":[1]}");
+            commands.jsonSet(
+                    "cart", JsonPath.ROOT_PATH, "{\"owner\":\"ann\",\"paid\":false,\"total\":1,\"items\":[1]}");
 
             assertThat(commands.jsonArrappend("cart", items, "2", "3")).containsExactly(3L);
             assertThat(commands.jsonArrlen("cart", items)).containsExactly(3L);
             assertThat(commands.jsonToggle("cart", JsonPath.of("$.paid"))).containsExactly(1L);
-            assertThat(commands.jsonStrappend("cart", JsonPath.of("$.owner"), "\"a\"")).containsExactly(4L);
-            assertThat(commands.jsonNumincrby("cart", JsonPath.of(".total"), 1.5)).containsExactly(2.5);
+            assertThat(commands.jsonStrappend("cart", JsonPath.of("$.owner"), "\"a\""))
+                    .containsExactly(4L);
+            assertThat(commands.jsonNumincrby("cart", JsonPath.of(".total"), 1.5))
+                    .containsExactly(2.5);
             assertThat(commands.jsonType("cart", items)).containsExactly(JsonType.ARRAY);
-            assertThat(commands.jsonMerge("cart", JsonPath.ROOT_PATH, "{\"paid\":null}")).isEqualTo("OK");
-            assertThat(commands.jsonDel("cart", JsonPath.of("$.items[?(@ > 2)]"))).isEqualTo(1);
-            assertThat(commands.jsonGetRaw("cart")).containsExactly("{\"owner\":\"anna\",\"items\":[1,2],\"total\":2.5}");
+            assertThat(commands.jsonMerge("cart", JsonPath.ROOT_PATH, "{\"paid\":null}"))
+                    .isEqualTo("OK");
+            assertThat(commands.jsonDel("cart", JsonPath.of("$.items[?(@ > 2)]")))
+                    .isEqualTo(1);
+            assertThat(commands.jsonGetRaw("cart"))
+                    .containsExactly("{\"owner\":\"anna\",\"items\":[1,2],\"total\":2.5}");
         }
     }
 
@@ -82,32 +89,46 @@ class LettuceModulesTest {
             addProducts(commands);
             assertQueries(commands);
 
-            assertThat(commands.ftSearch("products", "run @price:[4 4]", SearchArgs.<String, String>builder().highlightField("name").build()).getResults())
+            assertThat(commands.ftSearch(
+                                    "products",
+                                    "run @price:[4 4]",
+                                    SearchArgs.<String, String>builder()
+                                            .highlightField("name")
+                                            .build())
+                            .getResults())
                     .extracting(found -> found.getFields().get("name"))
                     .containsExactly("<b>Running</b> shoes");
             assertThat(commands.ftTagvals("products", "color")).containsOnly("red", "blue");
             commands.ftSynupdate("products", "footwear", "shoes", "boots");
             assertThat(commands.ftSearch("products", "boots").getCount()).isEqualTo(PRODUCTS);
             commands.ftSugadd("names", "shoes", 1);
-            assertThat(commands.ftSugget("names", "sh")).extracting(Suggestion::getValue).containsExactly("shoes");
+            assertThat(commands.ftSugget("names", "sh"))
+                    .extracting(Suggestion::getValue)
+                    .containsExactly("shoes");
             assertThat(commands.ftDropindex("products")).isEqualTo("OK");
             assertThat(commands.ftList()).isEmpty();
         }
     }
 
     @Test
-    @RedisCluster(masters = 3, replicas = 1, modules = {JSON, SEARCH})
+    @RedisCluster(
+            masters = 3,
+            replicas = 1,
+            modules = {JSON, SEARCH})
     void shouldSearchAllShardsAfterAFailover(EmbeddedCluster cluster, RedisClusterClient client) {
-        assertSurvivesFailover(cluster, await -> await.masterOf("cart"), client.connect().sync());
+        assertSurvivesFailover(
+                cluster, await -> await.masterOf("cart"), client.connect().sync());
     }
 
     @Test
     @RedisSentinel(modules = {JSON, SEARCH})
     void shouldSearchAfterASentinelFailover(EmbeddedSentinel redis, RedisClient client) {
-        assertSurvivesFailover(redis, await -> await.masterNamed("mymaster"), client.connect().sync());
+        assertSurvivesFailover(
+                redis, await -> await.masterNamed("mymaster"), client.connect().sync());
     }
 
-    private static void assertSurvivesFailover(RedisDeployment redis, Function<Await, MasterAwait> owner, RedisClusterCommands<String, String> commands) {
+    private static void assertSurvivesFailover(
+            RedisDeployment redis, Function<Await, MasterAwait> owner, RedisClusterCommands<String, String> commands) {
         addProducts(commands);
         commands.jsonSet("cart", JsonPath.ROOT_PATH, "[1]");
         assertQueries(commands);
@@ -130,26 +151,39 @@ class LettuceModulesTest {
                 List.of(
                         TextFieldArgs.<String>builder().name("name").build(),
                         TagFieldArgs.<String>builder().name("color").build(),
-                        NumericFieldArgs.<String>builder().name("price").sortable().build()));
+                        NumericFieldArgs.<String>builder()
+                                .name("price")
+                                .sortable()
+                                .build()));
         for (int i = 0; i < PRODUCTS; i++) {
-            commands.hset("product:" + i, Map.of("name", "Running shoes", "color", i % 3 == 0 ? "red" : "blue", "price", "" + i));
+            commands.hset(
+                    "product:" + i,
+                    Map.of("name", "Running shoes", "color", i % 3 == 0 ? "red" : "blue", "price", "" + i));
         }
     }
 
     private static void assertQueries(RedisClusterCommands<String, String> commands) {
         SearchArgs<String, String> byPrice = SearchArgs.<String, String>builder()
-                .sortBy(SortByArgs.<String>builder().attribute("price").descending().build())
+                .sortBy(SortByArgs.<String>builder()
+                        .attribute("price")
+                        .descending()
+                        .build())
                 .build();
         assertThat(commands.ftSearch("products", "run @color:{red}", byPrice).getResults())
                 .extracting(SearchResult::getId)
                 .containsExactly("product:6", "product:3", "product:0");
 
-        AggregationReply<String, String> totals = commands.ftAggregate("products", "*",
+        AggregationReply<String, String> totals = commands.ftAggregate(
+                "products",
+                "*",
                 AggregateArgs.<String, String>builder()
-                        .groupBy(AggregateArgs.GroupBy.<String, String>of("color").reduce(AggregateArgs.Reducer.<String, String>sum("@price").as("total")))
+                        .groupBy(AggregateArgs.GroupBy.<String, String>of("color")
+                                .reduce(AggregateArgs.Reducer.<String, String>sum("@price")
+                                        .as("total")))
                         .build());
         assertThat(totals.getReplies().get(0).getResults())
                 .extracting(SearchResult::getFields)
-                .containsExactlyInAnyOrder(Map.of("color", "red", "total", "9"), Map.of("color", "blue", "total", "27"));
+                .containsExactlyInAnyOrder(
+                        Map.of("color", "red", "total", "9"), Map.of("color", "blue", "total", "27"));
     }
 }

@@ -7,7 +7,6 @@ import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +40,7 @@ final class VersionHints {
         List<String> words =
                 request.stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
         if (KnownModule.ofCommand(words.get(0)) != null) {
-            return modules.explainMissing(words.get(0)).or(() -> explainIndexType(words));
+            return modules.explainMissing(words.get(0));
         }
         String name = commandName(words);
         CommandSpec spec = find(profile, name);
@@ -52,14 +51,6 @@ final class VersionHints {
             return explainParameters(profile, words);
         }
         return explainOptions(profile, spec, words).or(() -> explainSyntax(profile, words));
-    }
-
-    private Optional<String> explainIndexType(List<String> words) {
-        boolean indexesJson =
-                words.get(0).equals("ft.create") && Collections.indexOfSubList(words, List.of("on", "json")) >= 0;
-        return indexesJson && !modules.has(KnownModule.JSON.id())
-                ? Optional.of(LoadedModules.notLoaded("The option ON JSON of FT.CREATE", KnownModule.JSON))
-                : Optional.empty();
     }
 
     /** Returns {@code container|sub} if any version has that subcommand, otherwise the first word. */

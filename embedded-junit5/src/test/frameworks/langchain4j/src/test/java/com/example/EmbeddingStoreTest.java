@@ -16,8 +16,8 @@ import dev.langchain4j.data.segment.TextSegment;
 import dev.langchain4j.store.embedding.EmbeddingMatch;
 import dev.langchain4j.store.embedding.EmbeddingSearchRequest;
 import dev.langchain4j.store.embedding.filter.Filter;
-import io.clusterjar.Await.MasterAwait;
 import io.clusterjar.Await;
+import io.clusterjar.Await.MasterAwait;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -46,7 +46,11 @@ class EmbeddingStoreTest {
         assertThat(nearest.score()).isCloseTo(1, within(1e-5));
         assertThat(nearest.embedding().vector()).containsExactly(1, 0, 0.5f);
         assertThat(nearest.embedded().text()).isEqualTo("apple");
-        assertThat(ids(store, metadataKey("kind").isEqualTo("fruit").and(metadataKey("year").isLessThan(2025))))
+        assertThat(ids(
+                        store,
+                        metadataKey("kind")
+                                .isEqualTo("fruit")
+                                .and(metadataKey("year").isLessThan(2025))))
                 .containsExactly("pear");
         assertThat(ids(store, metadataKey("kind").isNotEqualTo("fruit"))).containsExactly("bicycle");
 
@@ -71,7 +75,10 @@ class EmbeddingStoreTest {
     }
 
     @Test
-    @RedisCluster(masters = 3, replicas = 1, modules = {JSON, SEARCH})
+    @RedisCluster(
+            masters = 3,
+            replicas = 1,
+            modules = {JSON, SEARCH})
     void shouldSearchAllShardsAfterAFailover(EmbeddedCluster cluster, JedisCluster jedis) {
         // Otherwise Jedis 7 sends FT.CREATE to every master, and all but the first reply that the index exists.
         jedis.setBroadcastAndRoundRobinConfig(() -> RediSearchMode.LIGHT);
@@ -84,7 +91,8 @@ class EmbeddingStoreTest {
         assertSurvivesFailover(redis, await -> await.masterNamed("mymaster"), filledStore(jedis));
     }
 
-    private static void assertSurvivesFailover(RedisDeployment redis, Function<Await, MasterAwait> owner, RedisEmbeddingStore store) {
+    private static void assertSurvivesFailover(
+            RedisDeployment redis, Function<Await, MasterAwait> owner, RedisEmbeddingStore store) {
         assertThat(ids(store, null)).containsExactly("apple", "pear", "bicycle");
         redis.await().replicated();
 
@@ -106,7 +114,10 @@ class EmbeddingStoreTest {
         store.addAll(
                 List.of("bicycle", "pear", "apple"),
                 List.of(vector(0, 1, 0), vector(1, 0.5f, 0), vector(1, 0, 0.5f)),
-                List.of(segment("bicycle", "vehicle", 2020), segment("pear", "fruit", 2024), segment("apple", "fruit", 2025)));
+                List.of(
+                        segment("bicycle", "vehicle", 2020),
+                        segment("pear", "fruit", 2024),
+                        segment("apple", "fruit", 2025)));
         return store;
     }
 

@@ -51,19 +51,23 @@ class RepositoriesTest {
     static class Shop {}
 
     private void start(String... properties) {
-        context = new SpringApplicationBuilder(Shop.class).properties(properties).run();
+        context =
+                new SpringApplicationBuilder(Shop.class).properties(properties).run();
         products = context.getBean(Products.class);
         customers = context.getBean(Customers.class);
         products.saveAll(List.of(
                 new Product("Running shoes", "Acme Inc.", 80, Set.of("sport", "feet"), BERLIN),
                 new Product("Walking stick", "Acme Inc.", 20, Set.of("sport"), PARIS)));
         products.save(new Product("Rain coat", "Dry", 120, Set.of("weather"), PARIS));
-        customers.saveAll(List.of(new Customer("Ann Lee", "ann@example.com", 31), new Customer("Bob Ray", "bob@example.com", 45)));
+        customers.saveAll(List.of(
+                new Customer("Ann Lee", "ann@example.com", 31), new Customer("Bob Ray", "bob@example.com", 45)));
         customers.save(new Customer("Andy Fox", "andy@example.com", 17));
     }
 
     private void start(EmbeddedRedis redis) {
-        start("spring.data.redis.host=" + redis.node(0).host(), "spring.data.redis.port=" + redis.node(0).port());
+        start(
+                "spring.data.redis.host=" + redis.node(0).host(),
+                "spring.data.redis.port=" + redis.node(0).port());
     }
 
     @AfterEach
@@ -79,18 +83,38 @@ class RepositoriesTest {
         start(redis);
 
         assertThat(products.findByName("run")).extracting(Product::getPrice).containsExactly(80);
-        assertThat(products.findByNameStartingWith("wal")).extracting(Product::getPrice).containsExactly(20);
-        assertThat(products.findByBrandAndPriceBetween("Acme Inc.", 50, 200)).extracting(Product::getPrice).containsExactly(80);
-        assertThat(products.findByTags(Set.of("feet", "weather"))).extracting(Product::getPrice).containsExactlyInAnyOrder(80, 120);
-        assertThat(products.findByStoreNear(PARIS, new Distance(50, Metrics.KILOMETERS))).extracting(Product::getPrice).containsExactlyInAnyOrder(20, 120);
-        assertThat(products.autoCompleteName("r")).extracting(Suggestion::getValue).containsExactlyInAnyOrder("Running shoes", "Rain coat");
+        assertThat(products.findByNameStartingWith("wal"))
+                .extracting(Product::getPrice)
+                .containsExactly(20);
+        assertThat(products.findByBrandAndPriceBetween("Acme Inc.", 50, 200))
+                .extracting(Product::getPrice)
+                .containsExactly(80);
+        assertThat(products.findByTags(Set.of("feet", "weather")))
+                .extracting(Product::getPrice)
+                .containsExactlyInAnyOrder(80, 120);
+        assertThat(products.findByStoreNear(PARIS, new Distance(50, Metrics.KILOMETERS)))
+                .extracting(Product::getPrice)
+                .containsExactlyInAnyOrder(20, 120);
+        assertThat(products.autoCompleteName("r"))
+                .extracting(Suggestion::getValue)
+                .containsExactlyInAnyOrder("Running shoes", "Rain coat");
         assertThat(products.getAllBrand()).containsExactlyInAnyOrder("acme inc.", "dry");
-        assertThat(products.findAll(PageRequest.of(0, 2, Sort.by("price")))).extracting(Product::getPrice).containsExactly(20, 80);
+        assertThat(products.findAll(PageRequest.of(0, 2, Sort.by("price"))))
+                .extracting(Product::getPrice)
+                .containsExactly(20, 80);
 
         EntityStream streams = context.getBean(EntityStream.class);
-        assertThat(streams.of(Product.class).filter(Product$.PRICE.gt(50)).sorted(Product$.PRICE).map(Product$.NAME).collect(Collectors.toList()))
+        assertThat(streams.of(Product.class)
+                        .filter(Product$.PRICE.gt(50))
+                        .sorted(Product$.PRICE)
+                        .map(Product$.NAME)
+                        .collect(Collectors.toList()))
                 .containsExactly("Running shoes", "Rain coat");
-        assertThat(streams.of(Product.class).groupBy(Product$.BRAND).reduce(ReducerFunction.SUM, Product$.PRICE).as("total").toList(String.class, Integer.class))
+        assertThat(streams.of(Product.class)
+                        .groupBy(Product$.BRAND)
+                        .reduce(ReducerFunction.SUM, Product$.PRICE)
+                        .as("total")
+                        .toList(String.class, Integer.class))
                 .containsExactlyInAnyOrder(Tuples.of("Acme Inc.", 100), Tuples.of("Dry", 120));
 
         Product coat = products.findByName("coat").get(0);
@@ -107,8 +131,12 @@ class RepositoriesTest {
     void shouldQueryHashes(EmbeddedRedis redis) {
         start(redis);
 
-        assertThat(customers.findOneByEmail("bob@example.com")).map(Customer::getName).contains("Bob Ray");
-        assertThat(customers.findByAgeGreaterThanOrderByAgeDesc(18)).extracting(Customer::getAge).containsExactly(45, 31);
+        assertThat(customers.findOneByEmail("bob@example.com"))
+                .map(Customer::getName)
+                .contains("Bob Ray");
+        assertThat(customers.findByAgeGreaterThanOrderByAgeDesc(18))
+                .extracting(Customer::getAge)
+                .containsExactly(45, 31);
 
         customers.delete(customers.findOneByEmail("bob@example.com").orElseThrow());
         assertThat(customers.count()).isEqualTo(2);
@@ -117,7 +145,9 @@ class RepositoriesTest {
     @Test
     @RedisSentinel(modules = {JSON, SEARCH})
     void shouldQueryAfterASentinelFailover(EmbeddedSentinel redis) {
-        start("spring.data.redis.sentinel.master=mymaster", "spring.data.redis.sentinel.nodes=" + String.join(",", redis.sentinelAddresses()));
+        start(
+                "spring.data.redis.sentinel.master=mymaster",
+                "spring.data.redis.sentinel.nodes=" + String.join(",", redis.sentinelAddresses()));
         assertFound();
         redis.await().replicated();
 
@@ -131,7 +161,7 @@ class RepositoriesTest {
     }
 
     private void assertFound() {
-            assertThat(products.findByName("run")).extracting(Product::getPrice).containsExactly(80);
-            assertThat(customers.findOneByEmail("bob@example.com")).isPresent();
+        assertThat(products.findByName("run")).extracting(Product::getPrice).containsExactly(80);
+        assertThat(customers.findOneByEmail("bob@example.com")).isPresent();
     }
 }

@@ -95,14 +95,18 @@ class VectorStoreTest {
     }
 
     private List<String> idsMatching(String filter) {
-        SearchRequest request =
-                SearchRequest.builder().query("red apple").filterExpression(filter).build();
+        SearchRequest request = SearchRequest.builder()
+                .query("red apple")
+                .filterExpression(filter)
+                .build();
         return store.similaritySearch(request).stream().map(Document::getId).toList();
     }
 
     @Test
     void shouldSearchByRangeAndByText() {
-        assertThat(store.searchByRange("red apple", 0.9)).extracting(Document::getId).containsExactly("3");
+        assertThat(store.searchByRange("red apple", 0.9))
+                .extracting(Document::getId)
+                .containsExactly("3");
         assertThat(store.searchByText("apples", "content"))
                 .extracting(Document::getId)
                 .containsExactlyInAnyOrder("2", "3");

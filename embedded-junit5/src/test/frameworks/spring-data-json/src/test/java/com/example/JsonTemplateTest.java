@@ -3,8 +3,8 @@ package com.example;
 import static io.clusterjar.RedisModule.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.Await.MasterAwait;
 import io.clusterjar.Await;
+import io.clusterjar.Await.MasterAwait;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -46,7 +46,9 @@ class JsonTemplateTest {
                 servers,
                 LettuceClientConfiguration.builder()
                         .commandTimeout(Duration.ofSeconds(3))
-                        .clientOptions(ClusterClientOptions.builder().topologyRefreshOptions(refresh).build())
+                        .clientOptions(ClusterClientOptions.builder()
+                                .topologyRefreshOptions(refresh)
+                                .build())
                         .build());
         factory.start();
         return RedisJsonTemplate.create(factory);
@@ -60,7 +62,8 @@ class JsonTemplateTest {
     @Test
     @RedisStandalone(modules = JSON)
     void shouldReadAndChangeDocuments(EmbeddedRedis redis) {
-        RedisJsonTemplate<String> json = connect(new RedisStandaloneConfiguration(redis.node(0).host(), redis.node(0).port()));
+        RedisJsonTemplate<String> json = connect(new RedisStandaloneConfiguration(
+                redis.node(0).host(), redis.node(0).port()));
 
         assertThat(json.set("cart", CART)).isTrue();
         assertThat(json.value("cart").setIfAbsent(CART)).isFalse();
@@ -77,7 +80,8 @@ class JsonTemplateTest {
 
         assertThat(json.value("cart").mergeWith(Map.of("owner", "bob"))).isTrue();
         assertThat(json.value("cart").path("$.items").clear()).isEqualTo(1);
-        assertThat(json.values("cart", "none").get().as(Cart.class)).containsExactly(new Cart("bob", true, List.of()), null);
+        assertThat(json.values("cart", "none").get().as(Cart.class))
+                .containsExactly(new Cart("bob", true, List.of()), null);
         assertThat(json.value("cart").delete()).isEqualTo(1);
         assertThat(json.get("cart").isNull()).isTrue();
     }
@@ -85,16 +89,21 @@ class JsonTemplateTest {
     @Test
     @RedisCluster(masters = 3, replicas = 1, modules = JSON)
     void shouldKeepADocumentAfterAFailover(EmbeddedCluster cluster) {
-        assertSurvivesFailover(cluster, await -> await.masterOf("cart"), connect(new RedisClusterConfiguration(cluster.addresses())));
+        assertSurvivesFailover(
+                cluster, await -> await.masterOf("cart"), connect(new RedisClusterConfiguration(cluster.addresses())));
     }
 
     @Test
     @RedisSentinel(modules = JSON)
     void shouldKeepADocumentAfterASentinelFailover(EmbeddedSentinel redis) {
-        assertSurvivesFailover(redis, await -> await.masterNamed("mymaster"), connect(new RedisSentinelConfiguration("mymaster", Set.copyOf(redis.sentinelAddresses()))));
+        assertSurvivesFailover(
+                redis,
+                await -> await.masterNamed("mymaster"),
+                connect(new RedisSentinelConfiguration("mymaster", Set.copyOf(redis.sentinelAddresses()))));
     }
 
-    private static void assertSurvivesFailover(RedisDeployment redis, Function<Await, MasterAwait> owner, RedisJsonTemplate<String> json) {
+    private static void assertSurvivesFailover(
+            RedisDeployment redis, Function<Await, MasterAwait> owner, RedisJsonTemplate<String> json) {
         json.set("cart", CART);
         json.bool("cart").path("$.paid").toggle();
         Cart paid = new Cart("ann", true, List.of("pen"));
@@ -105,7 +114,8 @@ class JsonTemplateTest {
         master.crash();
         owner.apply(redis.await().fastForward()).isNot(master);
 
-        redis.await().untilAsserted(() -> assertThat(json.get("cart").as(Cart.class)).isEqualTo(paid));
+        redis.await()
+                .untilAsserted(() -> assertThat(json.get("cart").as(Cart.class)).isEqualTo(paid));
         assertThat(json.array("cart").path("$.items").append("ink")).containsExactly(2L);
     }
 }
