@@ -143,7 +143,7 @@ final class ShardLinks {
                 public void onReply(RespValue reply, int remaining) {
                     pendingReplies--;
                     if (reply instanceof RespValue.ErrorReply error
-                            && error.code().equals("NOAUTH")) {
+                            && error.code().matches("NOAUTH|NOPERM")) {
                         later(() -> connection.abort(CloseCause.RESET)); // the next one uses the current masterauth
                     }
                     receiver.accept(reply);
