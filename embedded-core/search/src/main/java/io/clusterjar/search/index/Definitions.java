@@ -8,8 +8,6 @@ import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.schema.Schema;
-import io.clusterjar.search.words.Dictionaries;
-import io.clusterjar.search.words.Synonyms;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -4,7 +4,6 @@ import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.Stemmers;
 import io.clusterjar.search.vector.VectorIndex;
-import io.clusterjar.search.words.Synonyms;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

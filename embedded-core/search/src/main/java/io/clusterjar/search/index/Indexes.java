@@ -10,8 +10,6 @@ import io.clusterjar.search.index.Definitions.Definition;
 import io.clusterjar.search.schema.IndexOption;
 import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.Stemmers;
-import io.clusterjar.search.words.Dictionaries;
-import io.clusterjar.search.words.Synonyms;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;

@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.index.Dictionaries;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Posting;

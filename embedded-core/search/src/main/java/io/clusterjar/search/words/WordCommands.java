@@ -6,6 +6,7 @@ import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.index.Dictionaries;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.text.Terms;

@@ -1,4 +1,4 @@
-package io.clusterjar.search.words;
+package io.clusterjar.search.index;
 
 import java.util.Collections;
 import java.util.SortedMap;
