@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The shard step of {@code FT.SEARCH}: matches and sorts one node's documents, and loads those of the page. */
 final class ShardSearch {
     private static final int WORK_PER_LOADED_FIELD = 8;
+    private static final int BYTES_PER_WORK = 16;
 
     private record Candidate(Match match, @Nullable Datum sortKey) implements Ranked {
         @Override
@@ -149,8 +150,11 @@ final class ShardSearch {
     }
 
     private @Nullable Datum load(Document document, String source) {
-        request.options.budget().spend(WORK_PER_LOADED_FIELD);
-        return loader.load(document, source);
+        Datum value = loader.load(document, source);
+        request.options
+                .budget()
+                .spend(WORK_PER_LOADED_FIELD + (value == null ? 0 : value.sizeBytes() / BYTES_PER_WORK));
+        return value;
     }
 
     private List<String> leadingFields() {

@@ -9,7 +9,6 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.Stemmers;
-import io.clusterjar.search.index.Synonyms;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
