@@ -1,5 +1,6 @@
 package io.clusterjar.internal.data;
 
+import io.clusterjar.engine.module.ModuleSet;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
@@ -89,6 +90,7 @@ public final class RdbFiles {
         private long keys;
 
         KeyCounter(ServerConfig config) {
+            ModuleSet.of(config); // finds the modules, whose types the file may have
             compatibility = RdbCompatibility.of(config);
             databases = config.integer(ConfigKey.DATABASES);
         }

@@ -91,6 +91,16 @@ public final class Definitions extends ModuleValue {
         }
     }
 
+    /** Keeps the definitions of both. An index or alias that both have takes the later definition. */
+    @Override
+    public ModuleValue merge(ModuleValue later) {
+        Definitions other = (Definitions) later;
+        indexes.putAll(other.indexes);
+        aliases.putAll(other.aliases);
+        other.dictionaries.entries().forEach((name, words) -> words.forEach(word -> dictionaries.add(name, word)));
+        return this;
+    }
+
     private List<List<String>> commands() {
         List<List<String>> commands = new ArrayList<>();
         indexes.forEach((name, index) -> {

@@ -294,7 +294,7 @@ class ModuleTypeContractTest {
 
     @EachType
     void shouldStoreInChronicle(TypeSample sample, @TempDir Path directory) {
-        ChronicleStorage storage = ChronicleStorage.at(directory).expecting(1000, 256).onHeap(0);
+        ChronicleStorage storage = ChronicleStorage.at(directory).expecting(1000, 256).onHeap(1 << 20);
         String content;
         try (EmbeddedRedis redis = redis(sample).storage(storage).start()) {
             sample.create(redis.client(), KEY);
