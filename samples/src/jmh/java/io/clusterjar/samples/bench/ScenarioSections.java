@@ -74,6 +74,37 @@ final class ScenarioSections {
         write(report, CHRONICLE_FLAGS, ChronicleScenario.class);
     }
 
+    void writeSearch(Report report) throws IOException, InterruptedException {
+        int large = SearchScenario.documents(sizes.keys());
+        int small = large / 10;
+        report.heading("Search");
+        report.paragraph("""
+                Microseconds per command of an in-process client, on one node. A document has %d words, a tag and a
+                number. A rare word and the narrow range match %d documents in both sizes. A search returns ten.
+                """.formatted(SearchScenario.WORDS_PER_DOCUMENT, SearchScenario.MATCHES));
+        ChildJvms.Outcome outcome =
+                jvms.runWithAllLibraries(List.of(), SearchScenario.class, sizes.rounds(), sizes.keys());
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("Command", Report.count(small) + " documents", Report.count(large) + " documents", "Ratio"));
+        String suffix = SearchScenario.figure("", small);
+        outcome.figures().forEach((name, smallUs) -> {
+            if (name.endsWith(suffix)) {
+                String title = name.substring(0, name.length() - suffix.length());
+                double largeUs = outcome.figure(SearchScenario.figure(title, large));
+                rows.add(List.of(title, Report.rounded(smallUs), Report.rounded(largeUs), Report.ratio(largeUs, smallUs)));
+            }
+        });
+        report.table(rows);
+        report.paragraph("""
+                An exact KNN query over %s vectors of %s dimensions takes %s. A loop that only reads as many bytes
+                takes %s.
+                """.formatted(
+                Report.count(small),
+                Report.count(SearchScenario.DIMENSIONS),
+                Report.time(outcome.figure("knn")),
+                Report.time(outcome.figure("read"))));
+    }
+
     private void write(Report report, List<String> flags, Class<?> scenario) throws IOException, InterruptedException {
         List<List<String>> rows = new ArrayList<>(List.of(List.of("Measurement", "Result")));
         jvms.runWithAllLibraries(flags, scenario, sizes.rounds(), sizes.keys())
