@@ -59,7 +59,7 @@ record BenchmarkOptions(
         APPLICATION,
         CHRONICLE,
         EDGE,
- SEARCH;
+        SEARCH;
 
         String id() {
             return name().toLowerCase(Locale.ROOT);

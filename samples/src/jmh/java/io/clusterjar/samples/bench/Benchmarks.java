@@ -70,7 +70,7 @@ public final class Benchmarks {
                     case APPLICATION -> new ScenarioSections(jvms, options.sizes()).writeApplications(report);
                     case CHRONICLE -> new ScenarioSections(jvms, options.sizes()).writeChronicle(report);
                     case EDGE -> new EdgeSection(jvms, options.sizes()).write(report);
- case SEARCH -> new ScenarioSections(jvms, options.sizes()).writeSearch(report);
+                    case SEARCH -> new ScenarioSections(jvms, options.sizes()).writeSearch(report);
                 }
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
                 progress.println("Section " + section.id() + " took " + seconds + " s");

@@ -91,7 +91,8 @@ final class ScenarioSections {
             if (name.endsWith(suffix)) {
                 String title = name.substring(0, name.length() - suffix.length());
                 double largeUs = outcome.figure(SearchScenario.figure(title, large));
-                rows.add(List.of(title, Report.rounded(smallUs), Report.rounded(largeUs), Report.ratio(largeUs, smallUs)));
+                rows.add(List.of(
+                        title, Report.rounded(smallUs), Report.rounded(largeUs), Report.ratio(largeUs, smallUs)));
             }
         });
         report.table(rows);
@@ -99,10 +100,10 @@ final class ScenarioSections {
                 An exact KNN query over %s vectors of %s dimensions takes %s. A loop that only reads as many bytes
                 takes %s.
                 """.formatted(
-                Report.count(small),
-                Report.count(SearchScenario.DIMENSIONS),
-                Report.time(outcome.figure("knn")),
-                Report.time(outcome.figure("read"))));
+                        Report.count(small),
+                        Report.count(SearchScenario.DIMENSIONS),
+                        Report.time(outcome.figure("knn")),
+                        Report.time(outcome.figure("read"))));
     }
 
     private void write(Report report, List<String> flags, Class<?> scenario) throws IOException, InterruptedException {

@@ -1,6 +1,5 @@
 package io.clusterjar.samples.bench;
 
-import org.jspecify.annotations.Nullable;
 import static io.clusterjar.samples.bench.ChildJvms.report;
 
 import io.clusterjar.EmbeddedRedis;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the cost of indexing and of queries. Runs in a child JVM. */
 final class SearchScenario {
@@ -111,10 +111,14 @@ final class SearchScenario {
                 figure("A rare word, a tag and a range of all documents", count),
                 micros(
                         SELECTIVE_CALLS,
-                        i -> search(1, "rare" + i % groups + " @category:{c" + i % groups % CATEGORIES + "} @price:[0 inf]")));
+                        i -> search(
+                                1,
+                                "rare" + i % groups + " @category:{c" + i % groups % CATEGORIES + "} @price:[0 inf]")));
         report(
                 figure("A narrow numeric range", count),
-                micros(SELECTIVE_CALLS, i -> search(MATCHES, "@price:[" + i % groups + " (" + (i % groups + MATCHES) + "]")));
+                micros(
+                        SELECTIVE_CALLS,
+                        i -> search(MATCHES, "@price:[" + i % groups + " (" + (i % groups + MATCHES) + "]")));
         report(figure("A word of most documents, scored", count), micros(BROAD_CALLS, i -> search(count / 2, "word1")));
         report(
                 figure("All documents, sorted", count),
@@ -141,15 +145,26 @@ final class SearchScenario {
 
     private void vectors(int count) {
         client.execute("FLUSHALL");
-        client.execute(("FT.CREATE docs SCHEMA v VECTOR HNSW 6 TYPE FLOAT32 DIM " + DIMENSIONS + " DISTANCE_METRIC COSINE")
-                .split(" ", -1));
+        client.execute(
+                ("FT.CREATE docs SCHEMA v VECTOR HNSW 6 TYPE FLOAT32 DIM " + DIMENSIONS + " DISTANCE_METRIC COSINE")
+                        .split(" ", -1));
         int[][] arrays = new int[count][DIMENSIONS];
         for (int i = 0; i < count; i++) {
             ByteBuffer vector = vector();
             vector.asIntBuffer().get(arrays[i]);
             client.executeBytes(bytes("HSET"), bytes("v:" + i), bytes("v"), vector.array());
         }
-        byte[][] query = Stream.of("FT.SEARCH", "docs", "*=>[KNN " + MATCHES + " @v $q]", "NOCONTENT", "DIALECT", "2", "PARAMS", "2", "q", "")
+        byte[][] query = Stream.of(
+                        "FT.SEARCH",
+                        "docs",
+                        "*=>[KNN " + MATCHES + " @v $q]",
+                        "NOCONTENT",
+                        "DIALECT",
+                        "2",
+                        "PARAMS",
+                        "2",
+                        "q",
+                        "")
                 .map(SearchScenario::bytes)
                 .toArray(byte[][]::new);
         query[query.length - 1] = vector().array();

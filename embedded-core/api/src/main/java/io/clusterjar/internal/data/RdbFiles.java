@@ -1,8 +1,8 @@
 package io.clusterjar.internal.data;
 
-import io.clusterjar.engine.module.ModuleSet;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.module.ModuleSet;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.persistence.rdb.RdbReader;

@@ -39,7 +39,9 @@ class KeyReferencesTest {
     private final EngineFixture.Client client;
 
     KeyReferencesTest() {
-        fixture.engine().commands().add(new GenericCommands(fixture.engine().dataset().visibleKeys()));
+        fixture.engine()
+                .commands()
+                .add(new GenericCommands(fixture.engine().dataset().visibleKeys()));
         client = fixture.client();
         db.trackReferences();
         db.put(Bytes.latin1("a"), new Partner(Bytes.latin1("b")), false);
@@ -47,7 +49,8 @@ class KeyReferencesTest {
     }
 
     private String partnerOf(String key) {
-        return Bytes.text(((Partner) Objects.requireNonNull(db.find(Bytes.latin1(key))).value()).key);
+        return Bytes.text(
+                ((Partner) Objects.requireNonNull(db.find(Bytes.latin1(key))).value()).key);
     }
 
     @Test
@@ -61,7 +64,16 @@ class KeyReferencesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DEL a", "SET a 1", "MSET a text", "MOVE a 1", "RENAME text a", "COPY text a REPLACE", "EXPIRE a -1"})
+    @ValueSource(
+            strings = {
+                "DEL a",
+                "SET a 1",
+                "MSET a text",
+                "MOVE a 1",
+                "RENAME text a",
+                "COPY text a REPLACE",
+                "EXPIRE a -1"
+            })
     void shouldReportRemoval(String command) {
         client.call("SET text x");
         client.call(command);

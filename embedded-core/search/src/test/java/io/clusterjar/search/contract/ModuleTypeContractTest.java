@@ -58,7 +58,12 @@ class ModuleTypeContractTest {
     }
 
     private static EmbeddedCluster cluster(TypeSample sample, ServerVersion version) {
-        return EmbeddedCluster.builder().version(version).modules(sample.module()).masters(3).replicas(1).startStepped(1);
+        return EmbeddedCluster.builder()
+                .version(version)
+                .modules(sample.module())
+                .masters(3)
+                .replicas(1)
+                .startStepped(1);
     }
 
     private static String info(ClusterNode node, String field) {
@@ -115,10 +120,12 @@ class ModuleTypeContractTest {
             sample.change(client, KEY);
             assertThat(client.execute("DEBUG", "DIGEST")).isNotEqualTo(digest);
             assertThat(number(client, "MEMORY", "USAGE", KEY)).isGreaterThan(keyBytes);
-            assertThat(Long.parseLong(info(redis.master(), "used_memory_dataset"))).isGreaterThan(usedBytes);
+            assertThat(Long.parseLong(info(redis.master(), "used_memory_dataset")))
+                    .isGreaterThan(usedBytes);
 
             client.del(KEY);
-            assertThat(Long.parseLong(info(redis.master(), "used_memory_dataset"))).isEqualTo(emptyBytes);
+            assertThat(Long.parseLong(info(redis.master(), "used_memory_dataset")))
+                    .isEqualTo(emptyBytes);
         }
     }
 
@@ -176,7 +183,8 @@ class ModuleTypeContractTest {
 
     @EachKeyType
     void shouldNotifyWhenExpiredAndEvicted(TypeSample sample) throws IOException {
-        try (EmbeddedRedis redis = redis(sample).config("notify-keyspace-events", "Exe").start();
+        try (EmbeddedRedis redis =
+                        redis(sample).config("notify-keyspace-events", "Exe").start();
                 RespClient subscriber = new RespClient(new Socket("127.0.0.1", redis.port()))) {
             LocalClient client = redis.client();
             subscriber.call("PSUBSCRIBE", "__keyevent@0__:*");
@@ -198,7 +206,11 @@ class ModuleTypeContractTest {
     void shouldRunAndReplicateInScripts(TypeSample sample) {
         try (EmbeddedRedis redis = redis(sample).replicas(1).startStepped(1)) {
             String content = sample.create(redis.client(), KEY);
-            redis.client().eval("return redis.call(unpack(ARGV))", List.of(), TypeSample.words(sample.commands().change(), KEY));
+            redis.client()
+                    .eval(
+                            "return redis.call(unpack(ARGV))",
+                            List.of(),
+                            TypeSample.words(sample.commands().change(), KEY));
             redis.await().replicated();
             assertThat(sample.read(redis.replicas().get(0).client(), KEY))
                     .isEqualTo(sample.read(redis.client(), KEY))
@@ -209,7 +221,8 @@ class ModuleTypeContractTest {
     @EachType
     void shouldResynchronizeFullyAndPartially(TypeSample sample) {
         for (String load : List.of("disabled", "swapdb")) {
-            try (EmbeddedRedis redis = redis(sample).replicas(1).config("repl-diskless-load", load).startStepped(1)) {
+            try (EmbeddedRedis redis =
+                    redis(sample).replicas(1).config("repl-diskless-load", load).startStepped(1)) {
                 ClusterNode replica = redis.replicas().get(0);
                 replica.stop();
                 String content = sample.create(redis.client(), KEY);
@@ -225,7 +238,8 @@ class ModuleTypeContractTest {
                 redis.await().replicated();
                 assertThat(sample.read(replica.client(), KEY)).isEqualTo(changed);
                 assertThat(info(redis.master(), "sync_full")).isEqualTo(fullSyncs);
-                assertThat(replica.execute("DEBUG", "DIGEST")).isEqualTo(redis.master().execute("DEBUG", "DIGEST"));
+                assertThat(replica.execute("DEBUG", "DIGEST"))
+                        .isEqualTo(redis.master().execute("DEBUG", "DIGEST"));
             }
         }
     }
@@ -244,7 +258,8 @@ class ModuleTypeContractTest {
 
     @EachType
     void shouldSaveStateAtStartOfBackgroundSave(TypeSample sample) {
-        try (EmbeddedRedis redis = redis(sample).config("rdb-key-save-delay", "1000000").startStepped(1)) {
+        try (EmbeddedRedis redis =
+                redis(sample).config("rdb-key-save-delay", "1000000").startStepped(1)) {
             String content = sample.create(redis.client(), KEY);
             redis.client().execute("BGSAVE");
             sample.change(redis.client(), KEY);
@@ -274,7 +289,9 @@ class ModuleTypeContractTest {
                 String content = sample.change(redis.client(), KEY);
                 node.crash(CrashMode.POWER_LOSS);
                 node.restart();
-                assertThat(sample.read(redis.client(), KEY)).as("preamble %s", preamble).isEqualTo(content);
+                assertThat(sample.read(redis.client(), KEY))
+                        .as("preamble %s", preamble)
+                        .isEqualTo(content);
             }
         }
     }
@@ -286,7 +303,9 @@ class ModuleTypeContractTest {
             content = sample.create(redis.client(), KEY);
             redis.client().execute("SAVE");
         }
-        assertRefused(sample, () -> EmbeddedRedis.builder().directory(directory).start().close());
+        assertRefused(
+                sample,
+                () -> EmbeddedRedis.builder().directory(directory).start().close());
         try (EmbeddedRedis redis = redis(sample).directory(directory).start()) {
             assertThat(sample.read(redis.client(), KEY)).isEqualTo(content);
         }
@@ -294,9 +313,11 @@ class ModuleTypeContractTest {
 
     @EachType
     void shouldStoreInChronicle(TypeSample sample, @TempDir Path directory) {
-        ChronicleStorage storage = ChronicleStorage.at(directory).expecting(1000, 256).onHeap(1 << 20);
+        ChronicleStorage storage =
+                ChronicleStorage.at(directory).expecting(1000, 256).onHeap(1 << 20);
         String content;
-        try (EmbeddedRedis redis = redis(sample).storage(storage).start()) {
+        try (EmbeddedRedis redis =
+                redis(sample).storage(storage).config("appendfsync", "always").start()) {
             sample.create(redis.client(), KEY);
             ClusterNode node = redis.master();
             node.stop();
@@ -306,10 +327,12 @@ class ModuleTypeContractTest {
             node.restart();
             assertThat(sample.read(redis.client(), KEY)).isEqualTo(content);
         }
-        assertRefused(sample, () -> EmbeddedRedis.builder().storage(storage).start().close());
+        assertRefused(
+                sample, () -> EmbeddedRedis.builder().storage(storage).start().close());
         try (EmbeddedRedis redis = redis(sample).storage(storage).start()) {
             assertThat(redis.client().execute("TYPE", KEY))
-                    .isEqualTo(sample.type().isAuxiliary() ? "hash" : sample.type().name());
+                    .isEqualTo(
+                            sample.type().isAuxiliary() ? "hash" : sample.type().name());
             assertThat(sample.read(redis.client(), KEY)).isEqualTo(content);
         }
     }
@@ -323,7 +346,8 @@ class ModuleTypeContractTest {
             cluster.exportData(file);
         }
         assertLoads(sample, file, content);
-        assertRefused(sample, () -> EmbeddedRedis.builder().initialData(file).start().close());
+        assertRefused(
+                sample, () -> EmbeddedRedis.builder().initialData(file).start().close());
     }
 
     @EachType
@@ -379,7 +403,10 @@ class ModuleTypeContractTest {
             try (EmbeddedCluster cluster = cluster(sample, version)) {
                 String content = sample.create(cluster.client(), KEY);
                 ClusterNode source = cluster.masterOf(KEY);
-                ClusterNode target = cluster.masters().stream().filter(node -> !node.equals(source)).findFirst().orElseThrow();
+                ClusterNode target = cluster.masters().stream()
+                        .filter(node -> !node.equals(source))
+                        .findFirst()
+                        .orElseThrow();
                 cluster.reshard(KEY).to(target);
                 assertThat(source.keyCount()).isZero();
                 assertThat(sample.read(cluster.client(), KEY)).isEqualTo(content);
