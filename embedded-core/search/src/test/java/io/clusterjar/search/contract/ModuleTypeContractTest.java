@@ -111,20 +111,20 @@ class ModuleTypeContractTest {
         try (EmbeddedRedis redis = redis(sample).startStepped(1)) {
             LocalClient client = redis.client();
             client.execute("PING");
-            long emptyBytes = Long.parseLong(info(redis.master(), "used_memory_dataset"));
+            long emptyBytes = Long.parseLong(info(redis.initialMaster(), "used_memory_dataset"));
             sample.create(client, KEY);
             Object digest = client.execute("DEBUG", "DIGEST");
             long keyBytes = number(client, "MEMORY", "USAGE", KEY);
-            long usedBytes = Long.parseLong(info(redis.master(), "used_memory_dataset"));
+            long usedBytes = Long.parseLong(info(redis.initialMaster(), "used_memory_dataset"));
 
             sample.change(client, KEY);
             assertThat(client.execute("DEBUG", "DIGEST")).isNotEqualTo(digest);
             assertThat(number(client, "MEMORY", "USAGE", KEY)).isGreaterThan(keyBytes);
-            assertThat(Long.parseLong(info(redis.master(), "used_memory_dataset")))
+            assertThat(Long.parseLong(info(redis.initialMaster(), "used_memory_dataset")))
                     .isGreaterThan(usedBytes);
 
             client.del(KEY);
-            assertThat(Long.parseLong(info(redis.master(), "used_memory_dataset")))
+            assertThat(Long.parseLong(info(redis.initialMaster(), "used_memory_dataset")))
                     .isEqualTo(emptyBytes);
         }
     }
@@ -132,7 +132,7 @@ class ModuleTypeContractTest {
     @EachKeyType
     void shouldRenameMoveAndCopy(TypeSample sample) {
         try (EmbeddedRedis redis = redis(sample).startStepped(1)) {
-            LocalClient client = redis.master().client();
+            LocalClient client = redis.initialMaster().client();
             String content = sample.create(client, OTHER);
             client.execute("RENAME", OTHER, KEY);
             assertThat(client.execute("MOVE", KEY, "1")).isEqualTo(1L);
@@ -227,19 +227,19 @@ class ModuleTypeContractTest {
                 replica.stop();
                 String content = sample.create(redis.client(), KEY);
                 replica.restartWithoutData();
-                redis.await().until("the full resync", () -> replica.isLinkedTo(redis.master()));
+                redis.await().until("the full resync", () -> replica.isLinkedTo(redis.initialMaster()));
                 redis.await().replicated();
                 assertThat(sample.read(replica.client(), KEY)).isEqualTo(content);
 
-                String fullSyncs = info(redis.master(), "sync_full");
-                redis.master().execute("CLIENT", "KILL", "TYPE", "replica");
+                String fullSyncs = info(redis.initialMaster(), "sync_full");
+                redis.initialMaster().execute("CLIENT", "KILL", "TYPE", "replica");
                 String changed = sample.change(redis.client(), KEY);
-                redis.await().until("the partial resync", () -> replica.isLinkedTo(redis.master()));
+                redis.await().until("the partial resync", () -> replica.isLinkedTo(redis.initialMaster()));
                 redis.await().replicated();
                 assertThat(sample.read(replica.client(), KEY)).isEqualTo(changed);
-                assertThat(info(redis.master(), "sync_full")).isEqualTo(fullSyncs);
+                assertThat(info(redis.initialMaster(), "sync_full")).isEqualTo(fullSyncs);
                 assertThat(replica.execute("DEBUG", "DIGEST"))
-                        .isEqualTo(redis.master().execute("DEBUG", "DIGEST"));
+                        .isEqualTo(redis.initialMaster().execute("DEBUG", "DIGEST"));
             }
         }
     }
@@ -263,9 +263,9 @@ class ModuleTypeContractTest {
             String content = sample.create(redis.client(), KEY);
             redis.client().execute("BGSAVE");
             sample.change(redis.client(), KEY);
-            assertThat(info(redis.master(), "rdb_bgsave_in_progress")).isEqualTo("1");
+            assertThat(info(redis.initialMaster(), "rdb_bgsave_in_progress")).isEqualTo("1");
             redis.clock().advance(Duration.ofSeconds(10));
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.crash();
             node.restart();
             assertThat(sample.read(redis.client(), KEY)).isEqualTo(content);
@@ -280,7 +280,7 @@ class ModuleTypeContractTest {
                     .config("appendfsync", "always")
                     .config("aof-use-rdb-preamble", preamble)
                     .startStepped(1)) {
-                ClusterNode node = redis.master();
+                ClusterNode node = redis.initialMaster();
                 sample.create(redis.client(), KEY);
                 node.execute("BGREWRITEAOF");
                 redis.clock().advance(Duration.ofSeconds(5));
@@ -319,7 +319,7 @@ class ModuleTypeContractTest {
         try (EmbeddedRedis redis =
                 redis(sample).storage(storage).config("appendfsync", "always").start()) {
             sample.create(redis.client(), KEY);
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.stop();
             node.restart();
             content = sample.change(redis.client(), KEY);
@@ -392,7 +392,7 @@ class ModuleTypeContractTest {
             String content = sample.create(redis.client(), KEY);
             sample.change(redis.client(), KEY);
             redis.reset();
-            assertThat(redis.master().keyCount()).isZero();
+            assertThat(redis.initialMaster().keyCount()).isZero();
             assertThat(sample.create(redis.client(), KEY)).isEqualTo(content);
         }
     }

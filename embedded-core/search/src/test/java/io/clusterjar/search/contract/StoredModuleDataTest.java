@@ -122,7 +122,7 @@ class StoredModuleDataTest {
             if (format.equals("aof")) {
                 client.execute("BGREWRITEAOF");
                 redis.await().until("the rewrite", () -> String.valueOf(
-                                redis.master().execute("INFO", "persistence"))
+                                redis.initialMaster().execute("INFO", "persistence"))
                         .contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
             }
         }
