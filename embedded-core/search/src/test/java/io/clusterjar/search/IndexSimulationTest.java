@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that each node's indexes equal ones rebuilt from its keys, under the standard faults with frequent resharding.
- * The properties {@code search.seeds} and {@code search.firstSeed} select more seeds.
+ * The properties {@code search.seeds} and {@code search.firstSeed} select more seeds, and
+ * {@code search.rdbPreamble=no} rewrites the AOF as commands.
  */
 class IndexSimulationTest {
     private static final String INVARIANT = "indexEqualsRebuilt";
@@ -43,7 +44,7 @@ class IndexSimulationTest {
                     + " v VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2",
             "FT._CREATEIFNX documents ON JSON SCHEMA $.t AS t TEXT $.g[*] AS g TAG $.n AS n NUMERIC");
 
-    private static Simulation simulation(long firstSeed) {
+    private static Simulation simulation(String rdbPreamble) {
         List<Invariant> invariants = new ArrayList<>(Invariants.all());
         invariants.add(new IndexesAtTheEnd());
         return Simulation.of(EmbeddedCluster.builder()
@@ -52,7 +53,8 @@ class IndexSimulationTest {
                         .replicas(1)
                         .config("appendonly", "yes")
                         .config("auto-aof-rewrite-min-size", "8kb")
-                        .config("aof-use-rdb-preamble", firstSeed % 2 == 0 ? "no" : "yes"))
+                        .config("replica-ignore-disk-write-errors", "yes")
+                        .config("aof-use-rdb-preamble", rdbPreamble))
                 .faults(FaultMix.standard().weight(FaultMix.Kind.MOVE, MOVE_WEIGHT))
                 .duration(Duration.ofMinutes(1))
                 .invariants(invariants)
@@ -62,8 +64,9 @@ class IndexSimulationTest {
     @Test
     void shouldKeepIndexesEqualToRebuiltOnes() {
         long first = Long.getLong("search.firstSeed", 1);
-        SimulationResult result =
-                simulation(first).seeds(first, Long.getLong("search.seeds", 4)).run();
+        SimulationResult result = simulation(System.getProperty("search.rdbPreamble", "yes"))
+                .seedRange(first, first + Long.getLong("search.seeds", 4) - 1)
+                .run();
 
         result.assertPassed();
         assertThat(result.coverage()).containsKeys(INDEXED_ON_MASTER, INDEXED_ON_REPLICA, QUERIED);
@@ -71,8 +74,8 @@ class IndexSimulationTest {
 
     @Test
     void shouldRepeatRunFromReplayLine() {
-        SeedResult original = simulation(0).runSeed(0);
-        SeedResult replayed = simulation(0).replay(original.replayLine());
+        SeedResult original = simulation("no").runSeed(0);
+        SeedResult replayed = simulation("no").replay(original.replayLine());
 
         assertThat(original.violation()).isEmpty();
         assertThat(replayed.remark()).isEmpty();
