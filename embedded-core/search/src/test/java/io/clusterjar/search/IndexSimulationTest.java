@@ -154,11 +154,17 @@ class IndexSimulationTest {
             List<?> rebuilt = lines(node, "_FT.DEBUG", "DUMP_REBUILT", index.toString());
             if (!kept.equals(rebuilt)) {
                 throw new InvariantViolation(
-                        INVARIANT, node.name() + " has " + index + " as " + kept + ", but its keys give " + rebuilt);
+                        INVARIANT,
+                        node.name() + ": only " + index + " has " + without(kept, rebuilt)
+                                + ", and only its rebuilt copy has " + without(rebuilt, kept));
             }
             hasDocuments |= kept.toString().contains("{");
         }
         return hasDocuments;
+    }
+
+    private static List<?> without(List<?> lines, List<?> others) {
+        return lines.stream().filter(line -> !others.contains(line)).toList();
     }
 
     private static List<?> indexesOf(ClusterNode node) {

@@ -95,6 +95,7 @@ public final class CommandReplayer implements AutoCloseable {
         } finally {
             out.truncate(0);
             dataset.propagation().discard(); // scripts in old AOFs propagate their nested calls
+            dataset.keyEvents().notifyReplayedCommand();
             dataset.databases().inlineValues(); // offload values, because the data may exceed the heap
         }
     }

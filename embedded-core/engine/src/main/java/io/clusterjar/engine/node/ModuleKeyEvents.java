@@ -87,6 +87,14 @@ final class ModuleKeyEvents implements KeyListener, CallListener {
         endIteration();
     }
 
+    /** Delivers the events now, because a rename is only correct against the keys as that command left them. */
+    @Override
+    public void afterReplayedCommand() {
+        if (!stale) {
+            endIteration();
+        }
+    }
+
     @Override
     public void endIteration() {
         if (stale || !pending.isEmpty()) {

@@ -122,4 +122,12 @@ public final class KeyEvents {
             }
         }
     }
+
+    public void notifyReplayedCommand() {
+        for (ListenerHandle registration : registrations) {
+            if (registration.enabled) {
+                registration.listener.afterReplayedCommand();
+            }
+        }
+    }
 }

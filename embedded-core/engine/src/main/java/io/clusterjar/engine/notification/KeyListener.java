@@ -31,6 +31,9 @@ public interface KeyListener {
      */
     default void beforeFlush() {}
 
+    /** Called after each command of an AOF or of initial data, because those bypass the dispatcher. */
+    default void afterReplayedCommand() {}
+
     /** Called at the end of an iteration, after propagation and before replies are sent. */
     default void endIteration() {}
 }

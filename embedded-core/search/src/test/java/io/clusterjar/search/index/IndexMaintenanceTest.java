@@ -78,6 +78,37 @@ class IndexMaintenanceTest {
         }
     }
 
+    @Test
+    void shouldFollowWritesAroundRenameInScriptsAndInAof() {
+        try (EmbeddedRedis redis = builder()
+                .replicas(1)
+                .config("appendonly", "yes")
+                .config("appendfsync", "always")
+                .startStepped(1)) {
+            ClusterNode master = redis.initialMaster();
+            run(master, CREATE);
+            run(master, "HSET d1 n 1");
+            run(master, "FT.TAGVALS i g");
+            master.execute("EVAL", """
+                    redis.call('HSET', 'd1', 'n', 2)
+                    redis.call('RENAME', 'd1', 'd2')
+                    redis.call('HSET', 'd2', 'n', 3)
+                    redis.call('RENAME', 'd2', 'd3')
+                    redis.call('HSET', 'd2', 'n', 4)
+                    redis.call('RENAME', 'd2', 'd4')
+                    redis.call('HSET', 'd4', 'n', 5)
+                    redis.call('HSET', 'd2', 'n', 6)
+                    """, "0");
+            redis.await().replicated();
+            for (ClusterNode node : redis.nodes()) {
+                assertThat(keysOf(node, "i")).hasSize(3);
+            }
+            master.crash();
+            master.restart();
+            assertThat(keysOf(master, "i")).hasSize(3);
+        }
+    }
+
     private static void write(ClusterNode node, Random random) {
         String[] words = WRITES.get(random.nextInt(WRITES.size())).split(" ", -1);
         for (int i = 1; i < words.length; i++) {
