@@ -39,6 +39,12 @@ class ExecutableJarIT {
     }
 
     @Test
+    void shouldContainTheModules() throws Exception {
+        assertThat(Programs.run(clusterjar("simulate", "--modules", "json,search", "--seeds", "1"), home))
+                .contains("PASSED");
+    }
+
+    @Test
     void shouldServeTheConsoleAndObeyCommandsWhenItIsUp() throws Exception {
         Path log = home.resolve("up.log");
         Process up = clusterjar("up", "--console", "--no-open", "--json", "--port", "0")

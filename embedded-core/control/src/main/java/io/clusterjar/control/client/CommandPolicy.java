@@ -91,13 +91,20 @@ public final class CommandPolicy {
         };
     }
 
+    /** Returns the error for a command that a node does not know. It names the command's module, if there is one. */
+    String unknown(String name) {
+        String quoted = RedisCli.join(List.of(name));
+        return "ERR unknown command " + quoted
+                + modules.explainMissing(quoted).map(hint -> ". " + hint).orElse("");
+    }
+
     /** Returns why the API does not set a parameter, or empty if it does. */
     public static Optional<String> refusalToSet(String name, String value) {
         return checkOptions(
                 List.of(RedisCli.bytesOf(name), RedisCli.bytesOf(value)), 0, AllowLists.PARAMETERS::contains);
     }
 
-    private String reasonForUnlisted(String command) {
+    private static String reasonForUnlisted(String command) {
         if (FILE_COMMANDS.contains(command)) {
             return FILES;
         } else if (STREAMS.contains(command)) {
@@ -109,8 +116,7 @@ public final class CommandPolicy {
         } else if (command.equals("shutdown")) {
             return "it has no reply; stop or crash the node instead";
         }
-        return modules.explainMissing(command)
-                .orElse("it is not among the commands that are known to use no file, program or outside address");
+        return "it is not among the commands that are known to use no file, program or outside address";
     }
 
     private static Optional<String> checkOptions(List<String> args, int first, Predicate<String> allowed) {

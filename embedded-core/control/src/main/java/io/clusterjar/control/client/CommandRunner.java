@@ -150,7 +150,7 @@ final class CommandRunner implements SessionState {
             if (!info.isError()) {
                 String original = info.at(0).at(0).text();
                 if (original.isEmpty()) {
-                    return failure(args, "ERR unknown command " + RedisCli.join(typed.subList(0, 1)), true);
+                    return failure(args, policy.unknown(typed.get(0)), true);
                 } else if (!original.equalsIgnoreCase(typed.get(0))) {
                     args.set(0, original.toUpperCase(Locale.ROOT));
                 }

@@ -24,8 +24,8 @@ class ModuleCommandTest {
                             .asText())
                     .isEqualTo("OK");
 
-            assertThat(send(api, "_FT.CREATE j SCHEMA a TAG").text()).contains("command-refused");
-            assertThat(send(api, "JSON.GET k").text()).contains("command-refused", "--modules json");
+            assertThat(send(api, "_FT.CONFIG GET TIMEOUT").text()).contains("command-refused");
+            assertThat(send(api, "JSON.GET k").text()).contains("unknown command", "--modules json");
             assertThat(api.get("/v1/actions/junit").text())
                     .contains(".modules(RedisModule.SEARCH)", "import io.clusterjar.RedisModule;");
         }
