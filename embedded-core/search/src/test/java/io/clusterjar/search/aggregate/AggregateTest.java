@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
+import io.clusterjar.RedisErrorException;
 import io.clusterjar.RedisModule;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -186,6 +189,35 @@ class AggregateTest {
         assertThat(aggregate(costly)).isEqualTo("[1, [n, 1], [n, 2]]");
         send("CONFIG SET search-on-timeout fail");
         assertThatThrownBy(() -> aggregate(costly)).hasMessageContaining("Timeout limit was reached");
+    }
+
+    @Test
+    void shouldRunOrRefuseRandomPipelines() {
+        String[] clauses =
+                ("LOAD *;LOAD 3 @t AS x;LOAD 1 @__key;APPLY @n%2 AS x;APPLY split('a,b') AS x;APPLY NULL AS n;"
+                                + "APPLY matched_terms() AS x;FILTER @x;FILTER @n>1;GROUPBY 1 @x;GROUPBY 1 @n REDUCE COUNT 0 AS x;"
+                                + "GROUPBY 0 REDUCE TOLIST 1 @x AS x REDUCE QUANTILE 2 @n 1 AS n;SORTBY 2 @x DESC MAX 2;"
+                                + "GROUPBY 0 REDUCE RANDOM_SAMPLE 2 @x 2 AS x REDUCE FIRST_VALUE 3 @n BY @x AS n;SORTBY 1 @n;"
+                                + "LIMIT 1 2;LIMIT 0 0;ADDSCORES;WITHCOUNT;WITHCURSOR COUNT 99;DIALECT 3")
+                        .split(";", 0);
+        String[] noise = {"0", "-1", "9223372036854775807", "AS", "@", "REDUCE", "nan", "*"};
+        Random random = new Random(1);
+        int answered = 0;
+        for (int i = 0; i < 3000; i++) {
+            List<String> words = new ArrayList<>();
+            random.ints(1 + random.nextInt(5), 0, clauses.length)
+                    .forEach(clause -> words.addAll(List.of(clauses[clause].split(" ", 0))));
+            if (i % 3 == 0) {
+                words.set(random.nextInt(words.size()), noise[random.nextInt(noise.length)]);
+            }
+            try {
+                assertThat(aggregate(String.join(" ", words))).startsWith("[");
+                answered++;
+            } catch (RedisErrorException refusal) {
+                assertThat(refusal.getMessage()).as("%s", words).doesNotStartWith("ERR");
+            }
+        }
+        assertThat(answered).isBetween(500, 2500);
     }
 
     private static String list(int size) {
