@@ -5,8 +5,9 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
+import java.util.List;
 
-/** {@code FT.ALIASADD}, {@code FT.ALIASUPDATE} and {@code FT.ALIASDEL}. */
+/** {@code FT.ALIASADD}, {@code FT.ALIASUPDATE}, {@code FT.ALIASDEL} and {@code FT.ALIASLIST}. */
 final class Aliases {
     private final Indexes indexes;
 
@@ -52,6 +53,14 @@ final class Aliases {
                     indexes.hasIndex(alias) ? "Alias does not belong to provided spec" : "Alias does not exist");
         }
         return call.reply().ok();
+    }
+
+    CallOutcome list(Call call) {
+        Requests.checkCount(call, 2, 2);
+        List<String> names = indexes.aliasesOf(indexes.require(call, call.args().text(1)));
+        call.reply().set(names.size());
+        names.forEach(call.reply()::bulk);
+        return call.reply().done();
     }
 
     private Index target(Call call) {

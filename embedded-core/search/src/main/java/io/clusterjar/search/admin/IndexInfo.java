@@ -121,12 +121,16 @@ final class IndexInfo {
     }
 
     private static void addVectorOptions(VectorOptions vector, Report report) {
-        report.status("algorithm", vector.algorithm().name())
+        report.status("algorithm", vector.algorithm().toString())
                 .status("data_type", vector.type().name())
                 .integer("dim", vector.dimension())
                 .status("distance_metric", vector.metric().name());
         if (vector.isHnsw()) {
             report.integer("M", vector.m()).integer("ef_construction", vector.efConstruction());
+        } else if (vector.isVamana()) {
+            report.integer("graph_max_degree", vector.m())
+                    .integer("construction_window_size", vector.efConstruction())
+                    .status("compression", vector.compression());
         }
     }
 

@@ -53,6 +53,7 @@ public final class AggregateRequest {
                 rest.skip(next - position);
             }
         }
+        options.checkScorer();
         steps = stepParser.steps();
     }
 

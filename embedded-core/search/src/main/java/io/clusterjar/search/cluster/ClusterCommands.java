@@ -11,6 +11,7 @@ import io.clusterjar.search.admin.AdminCommands;
 import io.clusterjar.search.aggregate.AggregateCommands;
 import io.clusterjar.search.hybrid.HybridCommands;
 import io.clusterjar.search.index.Indexes;
+import io.clusterjar.search.profile.ProfileCommands;
 import io.clusterjar.search.result.SearchCommands;
 import io.clusterjar.search.words.WordCommands;
 import java.util.Arrays;
@@ -63,8 +64,6 @@ public final class ClusterCommands implements CommandGroup {
             return group.run(definition, call);
         } else if (read != null) {
             return shards.gather(call, read.begin(call));
-        } else if (definition.name().equals("FT_PROFILE")) {
-            throw new CommandError("ERR FT.PROFILE is not supported by clusterjar in a cluster of several shards");
         }
         return DEFINITIONS.contains(definition.name()) ? broadcast(definition, call) : group.run(definition, call);
     }
@@ -74,6 +73,7 @@ public final class ClusterCommands implements CommandGroup {
             case "FT_SEARCH" -> new ShardedSearch((SearchCommands) group, indexes);
             case "FT_AGGREGATE" -> new ShardedAggregate((AggregateCommands) group, indexes);
             case "FT_HYBRID" -> new ShardedHybrid((HybridCommands) group);
+            case "FT_PROFILE" -> new ShardedProfile((ProfileCommands) group);
             case "FT_INFO" -> new ShardedInfo((AdminCommands) group);
             case "FT_SPELLCHECK" -> new ShardedSpellCheck((WordCommands) group, indexes);
             case "FT_TAGVALS" -> new ShardedLookup(group, definition, indexes, ShardedLookup::mergeTags);

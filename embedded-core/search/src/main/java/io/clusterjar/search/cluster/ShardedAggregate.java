@@ -25,7 +25,10 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
 
     @Override
     public CallOutcome step(Call call, Shards.Step step) {
-        ShardRows rows = commands.shard(call, commands.parse(call), step::includes);
+        return reply(call, commands.shard(call, commands.parse(call), step::includes));
+    }
+
+    static CallOutcome reply(Call call, ShardRows rows) {
         StepWriter out = new StepWriter(call.reply());
         write(out, rows);
         return out.finish();

@@ -24,7 +24,10 @@ record ShardedSearch(SearchCommands commands, Indexes indexes) implements Sharde
 
     @Override
     public CallOutcome step(Call call, Shards.Step step) {
-        ShardHits hits = commands.shard(call, commands.parse(call.args()), step::includes);
+        return reply(call, commands.shard(call, commands.parse(call.args()), step::includes));
+    }
+
+    static CallOutcome reply(Call call, ShardHits hits) {
         StepWriter out = new StepWriter(call.reply());
         write(out, hits);
         return out.finish();

@@ -8,6 +8,7 @@ import java.util.Locale;
 /** The functions of expressions, with the numbers of arguments that they accept. */
 enum Function {
     EXISTS(1, 1),
+    CASE(3, 3),
     ABS(1, 1),
     CEIL(1, 1),
     FLOOR(1, 1),
@@ -74,6 +75,7 @@ enum Function {
         Datum first = args.isEmpty() ? Datum.NULL : args.get(0);
         return switch (this) {
             case EXISTS -> Datum.of(!(first instanceof Datum.Null));
+            case CASE -> throw new IllegalStateException("case() evaluates its arguments lazily");
             case ABS -> NumericFunctions.apply(first, Math::abs);
             case CEIL -> NumericFunctions.apply(first, Math::ceil);
             case FLOOR -> NumericFunctions.apply(first, Math::floor);

@@ -61,6 +61,11 @@ sealed interface Node {
         public Datum evaluate(Evaluation evaluation) {
             if (function == Function.EXISTS && arguments.get(0) instanceof Property property) {
                 return Datum.of(evaluation.scope().property(property.name()) != null);
+            } else if (function == Function.CASE) {
+                // The other branch may read a property that has no value.
+                return arguments
+                        .get(arguments.get(0).operand(evaluation).isTrue() ? 1 : 2)
+                        .operand(evaluation);
             }
             List<Datum> values = new ArrayList<>(arguments.size());
             for (Node argument : arguments) {

@@ -88,7 +88,7 @@ public final class HybridCommands implements CommandGroup {
 
     /** Ranks and loads this node's documents whose keys pass the filter. */
     public ShardRankings shard(Call call, HybridRequest request, Predicate<byte[]> keyFilter) {
-        ShardHits text = searches.shard(call, searches.parse(request.textSearch()), keyFilter);
+        ShardHits text = searches.shard(call, searches.parseWithAnyScorer(request.textSearch()), keyFilter);
         ShardHits vector = searches.shard(call, searches.parse(request.vectorSearch()), keyFilter);
         Set<String> keys = new HashSet<>();
         text.hits().forEach(hit -> keys.add(hit.key()));

@@ -68,6 +68,8 @@ final class VectorPart {
                 nearest = options.nextLong("K", 1, Integer.MAX_VALUE);
             } else if (options.accept("EF_RUNTIME")) {
                 attributes.put("EF_RUNTIME", Long.toString(options.nextLong("EF_RUNTIME", 1, Integer.MAX_VALUE)));
+            } else if (options.accept("SHARD_K_RATIO")) {
+                attributes.put("SHARD_K_RATIO", Double.toString(options.nextDouble("SHARD_K_RATIO")));
             } else if (!parseYield(options)) {
                 throw HybridRequest.unknown(options, "KNN");
             }

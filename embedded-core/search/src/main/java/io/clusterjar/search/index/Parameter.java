@@ -41,7 +41,7 @@ public enum Parameter {
     FORK_GC_RETRY_INTERVAL(fixed("fork-gc-retry-interval", 5)),
     UNION_ITERATOR_HEAP(fixed("union-iterator-heap", 20)),
     VSS_MAX_RESIZE(fixed("vss-max-resize", 0)),
-    ENABLE_UNSTABLE_FEATURES(fixed("enable-unstable-features", false)),
+    ENABLE_UNSTABLE_FEATURES(ModuleParameter.flag("search-enable-unstable-features", false)),
     INDEXER_YIELD_EVERY_OPS(fixed("indexer-yield-every-ops", 1000)),
     _NUMERIC_COMPRESS(fixed("_numeric-compress", false)),
     _FREE_RESOURCE_ON_THREAD(fixed("_free-resource-on-thread", true)),

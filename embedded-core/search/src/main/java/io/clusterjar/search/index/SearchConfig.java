@@ -58,6 +58,12 @@ public final class SearchConfig {
         return (int) number(Parameter.MULTI_TEXT_SLOP);
     }
 
+    public boolean allowsUnstableFeatures() {
+        return config.modules()
+                .text(Parameter.ENABLE_UNSTABLE_FEATURES.definition())
+                .equals("yes");
+    }
+
     public boolean failsOnTimeout() {
         return config.modules().text(Parameter.ON_TIMEOUT.definition()).equals("fail");
     }

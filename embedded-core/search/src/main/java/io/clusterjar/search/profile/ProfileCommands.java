@@ -12,9 +12,9 @@ import io.clusterjar.search.aggregate.AggregateCommands;
 import io.clusterjar.search.aggregate.AggregateRequest;
 import io.clusterjar.search.aggregate.Batch;
 import io.clusterjar.search.aggregate.ShardRows;
-import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.query.Query;
+import io.clusterjar.search.query.QueryOptions;
 import io.clusterjar.search.result.SearchCommands;
 import io.clusterjar.search.result.SearchRequest;
 import io.clusterjar.search.result.ShardHits;
@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * {@code FT.PROFILE}. It reports the root of the query and the rows that left each stage. Every duration is 0, because
@@ -33,6 +34,8 @@ public final class ProfileCommands implements CommandGroup {
     private enum Command implements CommandDefinition {
         FT_PROFILE
     }
+
+    private record ShardProfile(long matches, List<Map.Entry<String, Long>> stages, List<String> warnings) {}
 
     private final Indexes indexes;
     private final SearchCommands searches;
@@ -51,11 +54,34 @@ public final class ProfileCommands implements CommandGroup {
 
     @Override
     public CallOutcome run(CommandDefinition definition, Call call) {
+        return isSearch(call)
+                ? finishSearch(call, List.of(search(call, key -> true)))
+                : finishAggregation(call, List.of(aggregate(call, key -> true)));
+    }
+
+    /** Checks the request and the client's permissions. Returns true for a search, and false for an aggregation. */
+    public boolean isSearch(Call call) {
+        profiled(call);
+        return call.args().is(2, "search");
+    }
+
+    /** Runs the shard step of a search. */
+    public ShardHits search(Call call, Predicate<byte[]> keyFilter) {
+        return searches.shard(call, searches.parse(profiled(call)), keyFilter);
+    }
+
+    /** Runs the shard step of an aggregation. */
+    public ShardRows aggregate(Call call, Predicate<byte[]> keyFilter) {
+        return aggregations.shard(call, aggregation(call), keyFilter);
+    }
+
+    /** Returns the arguments that FT.SEARCH or FT.AGGREGATE would have. */
+    private Args profiled(Call call) {
         Args args = call.args();
         if (args.count() < 5) {
             throw wrongArity();
         }
-        Index index = indexes.require(call, args.text(1));
+        indexes.require(call, args.text(1));
         boolean isSearch = args.is(2, "search");
         if (args.is(2, "hybrid")) {
             throw new CommandError("FT.PROFILE HYBRID is not supported");
@@ -71,19 +97,28 @@ public final class ProfileCommands implements CommandGroup {
         }
         byte[][] profiled = Arrays.copyOfRange(args.toArray(), keyword - 1, args.count());
         profiled[1] = args.copy(1);
-        return isSearch ? search(call, index, Args.of(profiled)) : aggregate(call, index, Args.of(profiled));
+        return Args.of(profiled);
     }
 
     private static CommandError wrongArity() {
         return new CommandError("ERR wrong number of arguments for 'FT.PROFILE' command");
     }
 
-    private CallOutcome search(Call call, Index index, Args args) {
-        SearchRequest request = searches.parse(args);
-        Query query = Query.parse(index, args.text(2), request.options());
-        ShardHits shard = searches.shard(call, request, key -> true);
+    /** Replies with the merged hits and the profile of each shard. */
+    public CallOutcome finishSearch(Call call, List<ShardHits> shards) {
+        SearchRequest request = searches.parse(profiled(call));
+        Query query = query(call, request.options());
+        begin(call.reply());
+        searches.finish(call, request, shards);
+        return writeProfile(
+                call.reply(),
+                query,
+                shards.stream().map(shard -> profile(request, shard)).toList(),
+                List.of());
+    }
+
+    private static ShardProfile profile(SearchRequest request, ShardHits shard) {
         List<Map.Entry<String, Long>> stages = new ArrayList<>();
-        stages.add(Map.entry(INDEX_STAGE, shard.total()));
         if (request.isScored()) {
             stages.add(Map.entry("Scorer", shard.total()));
         }
@@ -91,25 +126,37 @@ public final class ProfileCommands implements CommandGroup {
         if (request.hasContent()) {
             stages.add(Map.entry("Loader", (long) shard.hits().size()));
         }
-        begin(call.reply());
-        searches.finish(call, request, List.of(shard));
-        return writeProfile(call.reply(), query, shard.total(), stages, shard.warnings());
+        return new ShardProfile(shard.total(), stages, shard.warnings());
     }
 
-    private CallOutcome aggregate(Call call, Index index, Args args) {
-        AggregateRequest request = AggregateRequest.parse(args, 2, indexes.config());
+    /** Replies with the rows and the profile. With several shards, the pipeline's stages belong to the coordinator. */
+    public CallOutcome finishAggregation(Call call, List<ShardRows> shards) {
+        AggregateRequest request = aggregation(call);
+        Query query = query(call, request.options());
+        Batch batch = aggregations.evaluate(call, request, shards);
+        begin(call.reply());
+        batch.write(call.reply());
+        if (shards.size() == 1) {
+            ShardProfile only = new ShardProfile(shards.get(0).rows().size(), batch.stageCounts(), batch.warnings());
+            return writeProfile(call.reply(), query, List.of(only), List.of());
+        }
+        List<ShardProfile> profiles = shards.stream()
+                .map(shard -> new ShardProfile(shard.rows().size(), List.of(), shard.warnings()))
+                .toList();
+        return writeProfile(call.reply(), query, profiles, batch.stageCounts());
+    }
+
+    private AggregateRequest aggregation(Call call) {
+        AggregateRequest request = AggregateRequest.parse(profiled(call), 2, indexes.config());
         if (request.withCursor()) {
             throw new CommandError("FT.PROFILE does not support cursor");
         }
-        Query query = Query.parse(index, args.text(2), request.options());
-        ShardRows shard = aggregations.shard(call, request, key -> true);
-        Batch batch = aggregations.evaluate(call, request, List.of(shard));
-        long matches = shard.rows().size();
-        List<Map.Entry<String, Long>> stages = new ArrayList<>(batch.stageCounts());
-        stages.add(0, Map.entry(INDEX_STAGE, matches));
-        begin(call.reply());
-        batch.write(call.reply());
-        return writeProfile(call.reply(), query, matches, stages, batch.warnings());
+        return request;
+    }
+
+    private Query query(Call call, QueryOptions options) {
+        Args args = profiled(call);
+        return Query.parse(indexes.require(call, args.text(1)), args.text(2), options);
     }
 
     private static void begin(Reply reply) {
@@ -122,21 +169,40 @@ public final class ProfileCommands implements CommandGroup {
     }
 
     private static CallOutcome writeProfile(
-            Reply reply, Query query, long matches, List<Map.Entry<String, Long>> stages, List<String> warnings) {
+            Reply reply, Query query, List<ShardProfile> shards, List<Map.Entry<String, Long>> coordinatorStages) {
         if (reply.out().version() == 3) {
             reply.status("Profile");
         }
         reply.map(2);
         reply.status("Shards");
-        reply.array(1);
+        reply.array(shards.size());
+        shards.forEach(shard -> writeShard(reply, query, shard));
+        reply.status("Coordinator");
+        reply.map(coordinatorStages.isEmpty() ? 0 : 1);
+        if (!coordinatorStages.isEmpty()) {
+            writeStages(reply, coordinatorStages);
+        }
+        return reply.done();
+    }
+
+    private static void writeShard(Reply reply, Query query, ShardProfile shard) {
         reply.map(7);
         for (String name : List.of("Total profile time", "Parsing time", "Pipeline creation time", "Total GIL time")) {
             reply.status(name);
             reply.dbl(0);
         }
-        text(reply, "Warning", warnings.isEmpty() ? "None" : warnings.get(0));
+        text(
+                reply,
+                "Warning",
+                shard.warnings().isEmpty() ? "None" : shard.warnings().get(0));
         reply.status("Iterators profile");
-        writeRoot(reply, query, matches);
+        writeRoot(reply, query, shard.matches());
+        List<Map.Entry<String, Long>> stages = new ArrayList<>(shard.stages());
+        stages.add(0, Map.entry(INDEX_STAGE, shard.matches()));
+        writeStages(reply, stages);
+    }
+
+    private static void writeStages(Reply reply, List<Map.Entry<String, Long>> stages) {
         reply.status("Result processors profile");
         reply.array(stages.size());
         for (Map.Entry<String, Long> stage : stages) {
@@ -144,8 +210,6 @@ public final class ProfileCommands implements CommandGroup {
             text(reply, "Type", stage.getKey());
             writeCounter(reply, stage.getValue());
         }
-        reply.status("Coordinator");
-        return reply.map(0);
     }
 
     private static void writeRoot(Reply reply, Query query, long matches) {

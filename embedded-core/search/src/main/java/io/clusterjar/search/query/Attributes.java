@@ -42,8 +42,14 @@ final class Attributes {
             case "inorder" -> node.isInOrder = flag(name, value);
             case "phonetic" -> node.phonetic = flag(name, value);
             case "yield_distance_as" -> vector(node, name).setDistanceName(value);
-            case "ef_runtime", "epsilon", "hybrid_policy", "batch_size" ->
-                vector(node, name).setAttribute(name, value);
+            case "ef_runtime",
+                    "epsilon",
+                    "hybrid_policy",
+                    "batch_size",
+                    "shard_k_ratio",
+                    "search_window_size",
+                    "search_buffer_capacity",
+                    "use_search_history" -> vector(node, name).setAttribute(name, value);
             default -> throw invalid(name);
         }
     }

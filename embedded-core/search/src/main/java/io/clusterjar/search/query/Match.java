@@ -1,10 +1,8 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.search.index.Document;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,7 +31,7 @@ public final class Match {
 
     /** Returns the score, or 0 if the query ran without scoring. */
     public double score() {
-        return score;
+        return scoring.scaled(score);
     }
 
     /** Returns the distances that the matching vector clauses yield, by name. */
@@ -62,9 +60,7 @@ public final class Match {
 
     /** Returns the calculation of the score. */
     public Explanation explanation() {
-        List<Explanation> steps = new ArrayList<>(1);
-        scoring.score(document, hit, steps);
-        return steps.get(0);
+        return scoring.explain(document, hit);
     }
 
     private static void forEachLeaf(Hit hit, Consumer<Hit> action) {

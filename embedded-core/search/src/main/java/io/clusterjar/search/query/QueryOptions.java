@@ -83,6 +83,14 @@ public final class QueryOptions {
         return budget;
     }
 
+    /** Rejects the scorer that FT.SEARCH and FT.AGGREGATE offer only as an unstable feature. */
+    public void checkScorer() {
+        require(
+                scorer != Scorer.BM25STD_NORM || config.allowsUnstableFeatures(),
+                "Scorer BM25STD.NORM is unavailable when `search-enable-unstable-features` is off."
+                        + " Enable it with `CONFIG SET search-enable-unstable-features yes`");
+    }
+
     /** Reads the option at an index. Returns the index after it, or the same index if it is not one of these options. */
     public int parse(Args args, int index) {
         Arguments values = valuesAfter(args, index);

@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CommandError;
 /** The values of SCORER. {@link Scoring} has their formulas. */
 enum Scorer {
     BM25STD,
+    BM25STD_NORM,
     BM25STD_TANH,
     BM25,
     TFIDF,
@@ -18,10 +19,6 @@ enum Scorer {
             if (scorer.name().replace('_', '.').equals(name)) {
                 return scorer;
             }
-        }
-        if (name.equals("BM25STD.NORM")) {
-            throw new CommandError("Scorer BM25STD.NORM is unavailable when `search-enable-unstable-features` is off."
-                    + " Enable it with `CONFIG SET search-enable-unstable-features yes`");
         }
         throw new CommandError("No such scorer " + name);
     }

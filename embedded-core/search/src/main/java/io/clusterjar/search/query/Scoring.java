@@ -22,6 +22,7 @@ final class Scoring {
     private final WorkBudget budget;
     private final int documentCount;
     private final double averageLength;
+    private double best;
 
     Scoring(QueryOptions options, int documentCount, double averageLength) {
         this.options = options;
@@ -35,8 +36,25 @@ final class Scoring {
             case DOCSCORE -> leaf(document.score(), out, "Document's score is %s", document.score());
             case HAMMING -> hamming(document.payload(), out);
             case DISMAX -> sum(document, hit, out);
-            case BM25STD, BM25STD_TANH, BM25, TFIDF, TFIDF_DOCNORM -> normalized(document, hit, out);
+            case BM25STD, BM25STD_NORM, BM25STD_TANH, BM25, TFIDF, TFIDF_DOCNORM -> normalized(document, hit, out);
         };
+    }
+
+    /** Returns the final score once all matches have been scored. BM25STD.NORM divides by the best of them. */
+    double scaled(double score) {
+        return options.scorer == Scorer.BM25STD_NORM && best > 0 ? score / best : score;
+    }
+
+    /** Returns the calculation of a final score. */
+    Explanation explain(Document document, Hit hit) {
+        List<Explanation> steps = new ArrayList<>(1);
+        double score = score(document, hit, steps);
+        if (options.scorer != Scorer.BM25STD_NORM) {
+            return steps.get(0);
+        }
+        List<Explanation> last = new ArrayList<>(1);
+        step(score, last, steps, "Final BM25STD.NORM : Final BM25 %s / best score %s", score, best);
+        return last.get(0);
     }
 
     private double normalized(Document document, Hit hit, @Nullable List<Explanation> out) {
@@ -44,7 +62,8 @@ final class Scoring {
         double words = sum(document, hit, steps);
         double score = words * document.score();
         String bm25 = "Final BM25 : words BM25 %s * document score %s";
-        if (options.scorer == Scorer.BM25STD) {
+        if (options.scorer == Scorer.BM25STD || options.scorer == Scorer.BM25STD_NORM) {
+            best = Math.max(best, score);
             return step(score, out, steps, bm25, words, document.score());
         }
         if (options.scorer == Scorer.BM25STD_TANH) {

@@ -38,6 +38,13 @@ public final class SearchCommands implements CommandGroup {
         if (args.count() < 3) {
             throw new CommandError("ERR wrong number of arguments for 'FT.SEARCH' command");
         }
+        SearchRequest request = parseWithAnyScorer(args);
+        request.options().checkScorer();
+        return request;
+    }
+
+    /** Parses a search on behalf of FT.HYBRID, which needs no unstable feature for any scorer. */
+    public SearchRequest parseWithAnyScorer(Args args) {
         return new SearchRequest(args, indexes.config());
     }
 

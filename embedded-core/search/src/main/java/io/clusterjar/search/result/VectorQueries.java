@@ -10,6 +10,7 @@ import io.clusterjar.search.vector.Neighbor;
 import io.clusterjar.search.vector.VectorOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +56,22 @@ public final class VectorQueries implements VectorSearch {
                 require(isPositiveInteger(value), INVALID_VALUE);
             }
             case "EPSILON" -> {
-                require(options.isHnsw(), INVALID_OPTION);
+                require(options.isHnsw() || options.isVamana(), INVALID_OPTION);
                 require(clause.isRange(), "range query attributes were sent for a non-range query");
                 require(Arguments.toDouble(value) > 0, INVALID_VALUE);
+            }
+            case "SEARCH_WINDOW_SIZE", "SEARCH_BUFFER_CAPACITY" -> {
+                require(options.isVamana(), INVALID_OPTION);
+                require(isPositiveInteger(value), INVALID_VALUE);
+            }
+            case "USE_SEARCH_HISTORY" -> {
+                require(options.isVamana(), INVALID_OPTION);
+                require(Stream.of("ON", "OFF", "AUTO").anyMatch(value::equalsIgnoreCase), INVALID_VALUE);
+            }
+            case "SHARD_K_RATIO" -> {
+                require(!clause.isRange(), INVALID_OPTION);
+                double ratio = Arguments.toDouble(value);
+                require(ratio > 0 && ratio <= 1, "SHARD_K_RATIO must be greater than 0 and at most 1");
             }
             case BATCH_SIZE -> {
                 requireHybrid(clause);

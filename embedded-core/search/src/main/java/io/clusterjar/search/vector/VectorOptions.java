@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The options of a vector field. Search is always exact, so the options that tune an HNSW graph or an allocator are
- * validated, but cannot change a result.
+ * The options of a vector field. Search is always exact, so the options that tune a graph, a compression or an
+ * allocator are validated, but cannot change a result.
  *
+ * @param m {@code M}, or the {@code GRAPH_MAX_DEGREE} of SVS-VAMANA
+ * @param efConstruction {@code EF_CONSTRUCTION}, or the {@code CONSTRUCTION_WINDOW_SIZE} of SVS-VAMANA
  * @param argumentCount the number of arguments that were parsed, from the algorithm on
  */
 public record VectorOptions(
@@ -20,25 +22,41 @@ public record VectorOptions(
         Metric metric,
         long m,
         long efConstruction,
+        String compression,
         int argumentCount) {
 
     /** The largest {@code DIM}. */
     public static final int MAX_DIMENSION = 32_768;
 
     private static final long DEFAULT_M = 16;
+    private static final long DEFAULT_GRAPH_MAX_DEGREE = 32;
     private static final long DEFAULT_EF_CONSTRUCTION = 200;
     private static final String MISSING = "Expected an argument, but none provided";
     private static final String NOT_A_NUMBER = "Could not convert argument to expected type";
     private static final String OUT_OF_BOUNDS = "Value is outside acceptable bounds";
 
+    private static final List<String> COMPRESSIONS =
+            List.of("NO_COMPRESSION", "LVQ8", "LVQ4", "LVQ4x4", "LVQ4x8", "LeanVec4x8", "LeanVec8x8");
+
     /** The declared kind of index. */
     public enum Algorithm {
         FLAT,
-        HNSW
+        HNSW,
+        SVS_VAMANA;
+
+        /** Returns the name that commands use. */
+        @Override
+        public String toString() {
+            return name().replace('_', '-');
+        }
     }
 
     public boolean isHnsw() {
         return algorithm == Algorithm.HNSW;
+    }
+
+    public boolean isVamana() {
+        return algorithm == Algorithm.SVS_VAMANA;
     }
 
     /** Returns the length of one encoded vector. */
@@ -51,10 +69,7 @@ public record VectorOptions(
         if (from >= args.size()) {
             throw bad("algorithm", MISSING);
         }
-        if (args.get(from).equalsIgnoreCase("SVS-VAMANA")) {
-            throw bad("algorithm", "SVS-VAMANA is not supported, use FLAT or HNSW");
-        }
-        Algorithm algorithm = choose(Algorithm.values(), args.get(from), "algorithm");
+        Algorithm algorithm = choose(List.of(Algorithm.values()), args.get(from), "algorithm");
         if (from + 1 >= args.size()) {
             throw bad("number of parameters", MISSING);
         }
@@ -71,7 +86,8 @@ public record VectorOptions(
         ElementType type = null;
         Metric metric = null;
         int dimension = 0;
-        long m = DEFAULT_M;
+        long m = algorithm == Algorithm.SVS_VAMANA ? DEFAULT_GRAPH_MAX_DEGREE : DEFAULT_M;
+        String compression = COMPRESSIONS.get(0);
         long efConstruction = DEFAULT_EF_CONSTRUCTION;
         for (int i = 0; i < pairs.size(); i += 2) {
             String name = pairs.get(i).toUpperCase(Locale.ROOT);
@@ -84,11 +100,13 @@ public record VectorOptions(
             }
             String value = pairs.get(i + 1);
             switch (name) {
-                case "TYPE" -> type = choose(ElementType.values(), value, subject);
-                case "DISTANCE_METRIC" -> metric = choose(Metric.values(), value, subject);
+                case "TYPE" -> type = choose(List.of(ElementType.values()), value, subject);
+                case "DISTANCE_METRIC" -> metric = choose(List.of(Metric.values()), value, subject);
                 case "DIM" -> dimension = (int) integer(value, 1, MAX_DIMENSION, subject);
-                case "M" -> m = integer(value, 1, Long.MAX_VALUE, subject);
-                case "EF_CONSTRUCTION" -> efConstruction = integer(value, 1, Long.MAX_VALUE, subject);
+                case "COMPRESSION" -> compression = choose(COMPRESSIONS, value, subject);
+                case "M", "GRAPH_MAX_DEGREE" -> m = integer(value, 1, Long.MAX_VALUE, subject);
+                case "EF_CONSTRUCTION", "CONSTRUCTION_WINDOW_SIZE" ->
+                    efConstruction = integer(value, 1, Long.MAX_VALUE, subject);
                 case "EPSILON" -> checkEpsilon(value, subject);
                 case "INITIAL_CAP" -> integer(value, 0, Long.MAX_VALUE, subject);
                 default -> integer(value, 1, Long.MAX_VALUE, subject);
@@ -106,21 +124,32 @@ public record VectorOptions(
         if (metric == null) {
             throw mandatory(algorithm, "DISTANCE_METRIC");
         }
-        return new VectorOptions(algorithm, type, dimension, metric, m, efConstruction, pairs.size() + 2);
+        if (algorithm == Algorithm.SVS_VAMANA && type != ElementType.FLOAT32 && type != ElementType.FLOAT16) {
+            throw bad(algorithm + " index `TYPE`", "Expected FLOAT16 or FLOAT32");
+        }
+        return new VectorOptions(algorithm, type, dimension, metric, m, efConstruction, compression, pairs.size() + 2);
     }
 
     private static boolean accepts(Algorithm algorithm, String name) {
         return switch (name) {
             case "TYPE", "DIM", "DISTANCE_METRIC", "INITIAL_CAP" -> true;
             case "BLOCK_SIZE" -> algorithm == Algorithm.FLAT;
-            case "M", "EF_CONSTRUCTION", "EF_RUNTIME", "EPSILON" -> algorithm == Algorithm.HNSW;
+            case "M", "EF_CONSTRUCTION", "EF_RUNTIME" -> algorithm == Algorithm.HNSW;
+            case "EPSILON" -> algorithm != Algorithm.FLAT;
+            case "COMPRESSION",
+                    "GRAPH_MAX_DEGREE",
+                    "CONSTRUCTION_WINDOW_SIZE",
+                    "SEARCH_WINDOW_SIZE",
+                    "TRAINING_THRESHOLD",
+                    "REDUCE",
+                    "LEANVEC_DIM" -> algorithm == Algorithm.SVS_VAMANA;
             default -> false;
         };
     }
 
-    private static <E extends Enum<E>> E choose(E[] choices, String text, String subject) {
+    private static <E> E choose(List<E> choices, String text, String subject) {
         for (E choice : choices) {
-            if (choice.name().equalsIgnoreCase(text)) {
+            if (choice.toString().equalsIgnoreCase(text)) {
                 return choice;
             }
         }

@@ -34,6 +34,8 @@ final class SpellCheck {
     private final WorkBudget budget = new WorkBudget(WorkBudget.MAX_UNITS);
     private final Set<String> included = new LinkedHashSet<>();
     private final Set<String> excluded = new LinkedHashSet<>();
+    private final Set<String> includedWords = new LinkedHashSet<>();
+    private final Set<String> excludedWords = new LinkedHashSet<>();
     private int distance = 1;
 
     SpellCheck(Call call, Indexes indexes) {
@@ -72,15 +74,15 @@ final class SpellCheck {
                 }
                 at += 2;
             } else if (args.is(at, "terms")) {
-                parseTerms(args, at);
-                at += 3;
+                at = parseTerms(args, at);
             } else {
                 throw new CommandError("Unknown argument `" + args.text(at) + "`");
             }
         }
     }
 
-    private void parseTerms(Args args, int at) {
+    /** Reads a dictionary and the further words that follow its name. Returns the position after them. */
+    private int parseTerms(Args args, int at) {
         if (at + 2 >= args.count()) {
             throw new CommandError("TERM arg is given but no TERM params comes after");
         }
@@ -93,11 +95,20 @@ final class SpellCheck {
             throw new CommandError("Dict does not exist: " + name);
         }
         (includes ? included : excluded).add(name);
+        int next = at + 3;
+        while (next < args.count()
+                && !args.is(next, "terms")
+                && !args.is(next, "distance")
+                && !args.is(next, "dialect")) {
+            (includes ? includedWords : excludedWords).add(Terms.lowerCase(args.text(next++)));
+        }
+        return next;
     }
 
     private boolean isExcluded(String word) {
         budget.spend(excluded.size());
-        return excluded.stream().anyMatch(name -> dictionaries.words(name).contains(word));
+        return excludedWords.contains(word)
+                || excluded.stream().anyMatch(name -> dictionaries.words(name).contains(word));
     }
 
     private SortedMap<String, Double> corrections(String word, FieldMask fields) {
@@ -116,6 +127,7 @@ final class SpellCheck {
                 }
             }
         }
+        includedWords.stream().filter(isNear).forEach(term -> scores.put(term, score(term, fields)));
         return scores;
     }
 

@@ -24,6 +24,25 @@ class ClusterQueriesTest {
     }
 
     @Test
+    void shouldProfileEveryShard() {
+        ClusterNode node = cluster.masters().get(0);
+        for (String query :
+                List.of("SEARCH QUERY * NOCONTENT SORTBY n", "AGGREGATE QUERY * GROUPBY 0 REDUCE COUNT 0")) {
+            List<?> reply = (List<?>) Shop.run(node, "FT.PROFILE items " + query);
+            List<?> shards = (List<?>) ((List<?>) reply.get(1)).get(1);
+
+            assertThat(reply.get(0)).isEqualTo(Shop.run(node, "FT." + query.replace("QUERY", "items")));
+            assertThat(shards).hasSize(3);
+            assertThat(shards.stream()
+                            .map(shard -> (List<?>) shard)
+                            .map(shard -> (List<?>) shard.get(shard.indexOf("Iterators profile") + 1))
+                            .mapToLong(root -> (Long) root.get(root.indexOf("Counter") + 1))
+                            .sum())
+                    .isEqualTo(Shop.ITEMS);
+        }
+    }
+
+    @Test
     void shouldCoverAllShardsFromEveryNode() {
         assertThat(cluster.masters()).allMatch(node -> node.keyCount() > 0);
         cluster.nodes().forEach(Shop::assertComplete);
