@@ -97,8 +97,8 @@ class HybridTest {
                 .contains("__key, d");
         assertThatThrownBy(() -> rows(client, FOX + "VSIM @v $q COMBINE RRF 2 WINDOW " + (Fusion.MAX_WINDOW + 1)))
                 .hasMessageContaining("WINDOW");
-        assertThatThrownBy(() -> rows(client, FOX + "VSIM @v $q KNN 2 SHARD_K_RATIO 0.5"))
-                .hasMessageContaining("SHARD_K_RATIO");
+        assertThatThrownBy(() -> rows(client, FOX + "VSIM @v $q KNN 2 YIELD_DISTANCE_AS 0.5"))
+                .hasMessageContaining("YIELD_DISTANCE_AS");
         assertThatThrownBy(() -> rows(client, FOX + "VSIM @v $q WITHCURSOR")).hasMessageContaining("WITHCURSOR");
         assertThatThrownBy(() -> rows(client, FOX + "VSIM @t $q")).hasMessageContaining("VECTOR field `t`");
     }
