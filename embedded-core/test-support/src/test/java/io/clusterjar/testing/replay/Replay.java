@@ -35,6 +35,12 @@ public final class Replay {
 
     /** Returns a test for each {@code .txt} file in a directory, for a {@code @TestFactory} method. */
     public static List<DynamicTest> tests(int port, Path directory) {
+        return recordings(directory).stream()
+                .map(file -> dynamicTest(name(file), () -> assertMatches(port, file)))
+                .toList();
+    }
+
+    static List<Path> recordings(Path directory) {
         String wanted = System.getProperty("replay.files");
         List<Path> recordings;
         try (Stream<Path> files = Files.list(directory)) {
@@ -49,9 +55,7 @@ public final class Replay {
             throw new IllegalArgumentException(
                     "directory=" + directory + " has no recording" + (wanted == null ? "" : " named " + wanted));
         }
-        return recordings.stream()
-                .map(file -> dynamicTest(name(file), () -> assertMatches(port, file)))
-                .toList();
+        return recordings;
     }
 
     private static String name(Path file) {

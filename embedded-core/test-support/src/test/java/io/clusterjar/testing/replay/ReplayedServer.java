@@ -50,6 +50,10 @@ final class ReplayedServer implements AutoCloseable {
     }
 
     RespClient connect(int protocol) {
+        return connect(port, protocol);
+    }
+
+    static RespClient connect(int port, int protocol) {
         try {
             RespClient client = new RespClient(new Socket(InetAddress.getByName("127.0.0.1"), port));
             if (protocol == 3) {
