@@ -4,6 +4,8 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.json.path.Match;
 import io.clusterjar.json.value.JsonArray;
 import io.clusterjar.json.value.JsonContainer;
 import io.clusterjar.json.value.JsonInteger;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The commands that change arrays. */
 final class ArrayWrites {
+    /** A popped element exists as text and in the reply. */
+    private static final int TEXT_COPIES = 2;
+
     private ArrayWrites() {}
 
     static CallOutcome append(Call call) {
@@ -85,18 +90,31 @@ final class ArrayWrites {
         int pathIndex = hasFormat ? 4 : 2;
         long index = Arguments.isInteger(call, pathIndex + 1) ? Arguments.integer(call, pathIndex + 1) : -1;
         Edit edit = Edit.start(call, pathIndex);
+        for (Match match : edit.matches()) {
+            if (match.value() instanceof JsonArray array && array.size() > 0) {
+                edit.reserveReply(TEXT_COPIES * array.get(popPosition(array, index)).sizeBytes());
+            }
+        }
         Edit.Change<JsonArray> pop = (match, array) -> {
             if (array.size() == 0) {
                 return JsonNull.NULL;
             }
-            int position = (int) Math.min(array.size() - 1L, Arguments.position(index, array.size()));
+            int position = popPosition(array, index);
             JsonValue element = array.get(position);
             boolean expand = !asText && (call.args().is(3, "expand") || !(element instanceof JsonContainer));
             JsonValue result = expand ? element : JsonString.of(JsonWriter.toBytes(element));
             array.remove(position, position + 1);
             return result;
         };
-        return edit.run("json.arrpop", () -> edit.reply(edit.rearrangeEach(0, pop), Errors.NO_ARRAY));
+        CallOutcome outcome = edit.run("json.arrpop", () -> edit.reply(edit.rearrangeEach(0, pop), Errors.NO_ARRAY));
+        if (hasFormat && edit.isModified()) {
+            propagateWithoutFormat(call);
+        }
+        return outcome;
+    }
+
+    private static int popPosition(JsonArray array, long index) {
+        return (int) Math.min(array.size() - 1L, Arguments.position(index, array.size()));
     }
 
     private static boolean isTextFormat(Call call) {
@@ -110,12 +128,19 @@ final class ArrayWrites {
         if (!Replies.isResp3(call)) {
             throw new CommandError(Errors.NO_RESP2_FORMAT);
         }
-        // Replicas and the AOF use RESP2, which refuses the option.
+        return args.is(3, "strings");
+    }
+
+    /** Replicas and the AOF use RESP2, which refuses the option. */
+    private static void propagateWithoutFormat(Call call) {
+        Args args = call.args();
         byte[][] plain = new byte[args.count() - 2][];
         for (int i = 0; i < plain.length; i++) {
             plain[i] = args.copy(i < 2 ? i : i + 2);
         }
+        if (args.count() > 4 && args.is(4, "format")) { // Without its dot, this path would be read as the option.
+            plain[2] = Bytes.latin1("." + args.text(4));
+        }
         call.propagateAs(plain);
-        return args.is(3, "strings");
     }
 }

@@ -59,7 +59,7 @@ final class Assignments {
                 throw CommandError.syntax();
             }
         }
-        Assignment assignment = resolve(call, 1, floatType, precondition, false, new Work());
+        Assignment assignment = resolve(call, 1, floatType, precondition, false, new Work(call));
         return apply(call, assignment, false, "json.set")
                 ? call.reply().ok()
                 : call.reply().nullBulk();
@@ -93,7 +93,7 @@ final class Assignments {
         if (call.args().count() % 3 != 1) {
             throw Errors.arity(call);
         }
-        Work work = new Work();
+        Work work = new Work(call);
         List<Assignment> assignments = new ArrayList<>();
         long addedBytes = 0;
         for (int i = 1; i < call.args().count(); i += 3) {
@@ -112,7 +112,7 @@ final class Assignments {
         if (call.args().count() > 4) {
             throw CommandError.syntax();
         }
-        Assignment assignment = resolve(call, 1, null, Precondition.NONE, true, new Work());
+        Assignment assignment = resolve(call, 1, null, Precondition.NONE, true, new Work(call));
         if (assignment.newName == null
                 && assignment.targets.size() == 1
                 && Locations.isPackedElement(assignment.targets.get(0))) {

@@ -33,7 +33,7 @@ final class Edit {
     private final Call call;
     private final JsonDocument document;
     private final JsonPath path;
-    private final Work work = new Work();
+    private final Work work;
     private final List<Match> matches;
     private boolean modified;
     private int lastChanged = -1;
@@ -42,6 +42,7 @@ final class Edit {
         this.call = call;
         this.document = document;
         this.path = path;
+        this.work = new Work(call);
         this.matches = path.locate(document.root(), work);
     }
 
@@ -72,6 +73,15 @@ final class Edit {
 
     boolean hasMatch(Class<? extends JsonValue> type) {
         return !positionsOf(type).isEmpty();
+    }
+
+    /** Reserves memory for a part of the reply. Call it before the first change. */
+    void reserveReply(long bytes) {
+        work.reserve(bytes);
+    }
+
+    boolean isModified() {
+        return modified;
     }
 
     void markModified() {

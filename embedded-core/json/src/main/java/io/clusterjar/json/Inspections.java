@@ -23,7 +23,7 @@ final class Inspections {
     static CallOutcome type(Call call) {
         JsonValue root = Arguments.root(call, 1);
         boolean legacy = Arguments.isLegacyPath(call, 2);
-        List<JsonValue> values = root == null ? List.of() : selectLeniently(call, root, new Work());
+        List<JsonValue> values = root == null ? List.of() : selectLeniently(call, root, new Work(call));
         if (Replies.isResp3(call)) {
             call.reply().array(1);
         }
@@ -53,17 +53,18 @@ final class Inspections {
     }
 
     static CallOutcome objectLength(Call call) {
-        return object(call, Errors.NO_OBJECT, Errors.EXPECTED_OBJECT, new Work(), o -> JsonInteger.of(o.size()));
+        return object(call, Errors.NO_OBJECT, Errors.EXPECTED_OBJECT, new Work(call), o -> JsonInteger.of(o.size()));
     }
 
     static CallOutcome objectKeys(Call call) {
-        Work work = new Work();
+        Work work = new Work(call);
         return object(call, Errors.NO_KEY, Errors.NO_OBJECT, work, object -> {
             JsonArray names = new JsonArray();
             for (int i = 0; i < object.size(); i++) {
                 names.add(JsonString.of(Bytes.latin1(object.name(i))));
             }
             work.spendReading(names.sizeBytes());
+            work.reserve(names.sizeBytes());
             return names;
         });
     }
@@ -93,7 +94,7 @@ final class Inspections {
         if (root == null) {
             throw new CommandError(Errors.NO_PATH);
         }
-        Work work = new Work();
+        Work work = new Work(call);
         List<JsonValue> values = Arguments.path(call, 2).select(root, work);
         return reply(call, values, JsonArray.class, Errors.EXPECTED_ARRAY, array -> {
             int size = array.size();

@@ -29,7 +29,7 @@ final class Removals {
         if (document == null || path == null) {
             return call.reply().integer(0);
         }
-        int deleted = path.isRoot() ? 1 : remove(outermost(path, document.root()));
+        int deleted = path.isRoot() ? 1 : remove(outermost(call, path, document.root()));
         if (deleted > 0) {
             if (path.isRoot() || ((JsonContainer) document.root()).size() == 0) {
                 call.remove(1);
@@ -40,8 +40,8 @@ final class Removals {
     }
 
     /** Returns the matches that are not inside another match, in the order of removal. */
-    private static List<Match> outermost(JsonPath path, JsonValue root) {
-        Work work = new Work();
+    private static List<Match> outermost(Call call, JsonPath path, JsonValue root) {
+        Work work = new Work(call);
         List<Match> matches = path.locate(root, work);
         matches.sort((a, b) -> MatchOrder.ancestorsFirst(a, b, work));
         List<Match> outermost = new ArrayList<>();

@@ -52,6 +52,21 @@ class JsonCommandsTest {
     }
 
     @Test
+    void shouldPropagatePopWithFormatOnlyWhenItChangesTheDocument() throws IOException {
+        try (RespClient client = connect()) {
+            client.call("HELLO", "3");
+            client.call("JSON.SET", "k", "$", "{\"format\":[1,2]}");
+
+            assertThat(client.call("JSON.ARRPOP", "absent", "FORMAT", "EXPAND")).startsWith("-");
+            assertThat(client.call("JSON.ARRPOP", "k", "FORMAT", "EXPAND", "$.")).startsWith("-");
+            assertThat(client.call("JSON.ARRPOP", "k", "FORMAT", "EXPAND", "format")).isEqualTo(":2\r\n");
+        }
+
+        redis.await().replicated();
+        assertThat(replica.execute("JSON.GET", "k")).isEqualTo("{\"format\":[1]}");
+    }
+
+    @Test
     void shouldKeepReplicaAndSizeExactThroughRandomWrites() throws IOException {
         List<String> steps = List.of(".a", ".b", "[*]", "..*", "..a", "[0]", "[-1,0,0]", "[1:]", "[?@>0]");
         List<String> writes = List.of(

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * filter, so the limits of both bound the stack.
  */
 final class Evaluation {
+    /** What a write needs to order, change and report one match. Running out of memory halfway stops the node. */
+    private static final int BYTES_PER_CHANGE = 32;
+
     private static final int MAX_CACHED_PATTERNS = 16;
     private static final int UNORDERED = 2;
 
@@ -47,7 +50,11 @@ final class Evaluation {
 
     List<Match> matches(List<Selector> selectors) {
         List<Match> matches = new ArrayList<>();
-        new Walk(selectors, match -> add(matches, match)).visit(new Match(root, null, null, 0), 0);
+        Walk walk = new Walk(selectors, match -> {
+            work.reserve(BYTES_PER_CHANGE);
+            add(matches, match);
+        });
+        walk.visit(new Match(root, null, null, 0), 0);
         return matches;
     }
 

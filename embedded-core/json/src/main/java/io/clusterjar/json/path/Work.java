@@ -1,7 +1,9 @@
 package io.clusterjar.json.path;
 
+import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.json.value.JsonValue;
+import java.util.function.LongPredicate;
 
 /** The budget of one command for evaluating paths. It counts steps instead of time, so the outcome is deterministic. */
 public final class Work {
@@ -10,7 +12,33 @@ public final class Work {
 
     public static final int MAX_MATCHES = 2_000_000;
 
+    private static final int CHECK_INTERVAL_BYTES = 256 * 1024;
+
+    private final LongPredicate hasMemoryFor;
     private long steps;
+    private long reservedBytes;
+    private long checkedBytes;
+
+    /** Creates a budget without a memory limit. */
+    public Work() {
+        hasMemoryFor = bytes -> true;
+    }
+
+    /** Creates a budget that also limits memory, except for a command from the master or the AOF. */
+    public Work(Call call) {
+        hasMemoryFor = bytes -> call.mustObey() || call.hasMemoryFor(bytes);
+    }
+
+    /** Counts memory that the command will need later, and throws {@link CommandError} if the sum is not free. */
+    public void reserve(long bytes) {
+        reservedBytes += bytes;
+        if (reservedBytes - checkedBytes >= CHECK_INTERVAL_BYTES) {
+            if (!hasMemoryFor.test(reservedBytes)) {
+                throw CommandError.outOfMemory();
+            }
+            checkedBytes = reservedBytes;
+        }
+    }
 
     /** Counts steps, and throws {@link CommandError} past the limit. */
     public void spend(long count) {
