@@ -9,6 +9,9 @@ public final class EditDistance {
 
     private static final int MAX_BYTES_PER_CHARACTER = 4;
 
+    /** The cost of the two arrays of a comparison. Each computed cell adds two units. */
+    private static final int WORK_PER_COMPARISON = 10;
+
     private final int[] word;
     private final int maxEdits;
 
@@ -24,7 +27,7 @@ public final class EditDistance {
                 || text.length() > (long) (word.length + maxEdits) * MAX_BYTES_PER_CHARACTER) {
             return -1;
         }
-        budget.spend(text.length());
+        budget.spend(WORK_PER_COMPARISON + text.length());
         int[] other = characters(text);
         if (Math.abs(other.length - word.length) > maxEdits) {
             return -1;
@@ -33,6 +36,7 @@ public final class EditDistance {
         int[] row = new int[other.length + 1];
         Arrays.setAll(row, j -> j);
         for (int i = 1; i <= word.length; i++) {
+            budget.spend(2 * Math.min(other.length, 2L * maxEdits + 1));
             int first = Math.max(1, i - maxEdits);
             int diagonal = row[first - 1];
             row[first - 1] = i;

@@ -31,7 +31,7 @@ final class SpellCheck {
     private final Index index;
     private final Dictionaries dictionaries;
     private final QueryOptions options;
-    private final WorkBudget budget = new WorkBudget(WorkBudget.MAX_UNITS);
+    private final WorkBudget budget;
     private final Set<String> included = new LinkedHashSet<>();
     private final Set<String> excluded = new LinkedHashSet<>();
     private final Set<String> includedWords = new LinkedHashSet<>();
@@ -41,6 +41,7 @@ final class SpellCheck {
     SpellCheck(Call call, Indexes indexes) {
         this.call = call;
         index = indexes.require(call, call.args().text(1));
+        budget = index.config().budget(-1);
         dictionaries = indexes.dictionaries();
         options = new QueryOptions(indexes.config());
     }
