@@ -92,7 +92,8 @@ final class ArrayWrites {
         Edit edit = Edit.start(call, pathIndex);
         for (Match match : edit.matches()) {
             if (match.value() instanceof JsonArray array && array.size() > 0) {
-                edit.reserveReply(TEXT_COPIES * array.get(popPosition(array, index)).sizeBytes());
+                edit.reserveReply(
+                        TEXT_COPIES * array.get(popPosition(array, index)).sizeBytes());
             }
         }
         Edit.Change<JsonArray> pop = (match, array) -> {

@@ -58,8 +58,10 @@ class JsonCommandsTest {
             client.call("JSON.SET", "k", "$", "{\"format\":[1,2]}");
 
             assertThat(client.call("JSON.ARRPOP", "absent", "FORMAT", "EXPAND")).startsWith("-");
-            assertThat(client.call("JSON.ARRPOP", "k", "FORMAT", "EXPAND", "$.")).startsWith("-");
-            assertThat(client.call("JSON.ARRPOP", "k", "FORMAT", "EXPAND", "format")).isEqualTo(":2\r\n");
+            assertThat(client.call("JSON.ARRPOP", "k", "FORMAT", "EXPAND", "$."))
+                    .startsWith("-");
+            assertThat(client.call("JSON.ARRPOP", "k", "FORMAT", "EXPAND", "format"))
+                    .isEqualTo(":2\r\n");
         }
 
         redis.await().replicated();

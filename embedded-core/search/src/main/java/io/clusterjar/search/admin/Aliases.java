@@ -33,7 +33,7 @@ final class Aliases {
         String alias = call.args().text(1);
         String current = indexes.targetOf(alias);
         if (current != null) {
-            indexes.require(call, current);
+            indexes.requireDefinition(call, current);
         }
         indexes.setAlias(alias, index);
         Requests.propagateAs(call, "_FT.ALIASUPDATE");
@@ -45,7 +45,7 @@ final class Aliases {
         String alias = call.args().text(1);
         String current = indexes.targetOf(alias);
         if (current != null) {
-            indexes.require(call, current);
+            indexes.requireDefinition(call, current);
             indexes.removeAlias(alias);
             Requests.propagateAs(call, "_FT._ALIASDELIFX");
         } else if (strictness == Strictness.STRICT) {
@@ -66,7 +66,7 @@ final class Aliases {
     private Index target(Call call) {
         Requests.checkCount(call, 3, 3);
         String name = call.args().text(2);
-        Index index = indexes.require(call, name);
+        Index index = indexes.requireDefinition(call, name);
         if (!index.name().equals(name)) {
             throw new CommandError("Unknown index name (or name is an alias itself)");
         }

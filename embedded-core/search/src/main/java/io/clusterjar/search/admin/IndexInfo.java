@@ -37,7 +37,7 @@ final class IndexInfo {
 
     Index subject(Call call) {
         Requests.checkCount(call, 2, 2);
-        return indexes.require(call, call.args().text(1));
+        return indexes.requireDefinition(call, call.args().text(1));
     }
 
     CallOutcome write(Call call, Index index, IndexStatistics totals) {

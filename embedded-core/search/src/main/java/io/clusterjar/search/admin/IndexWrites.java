@@ -36,7 +36,7 @@ final class IndexWrites {
         }
         String name = call.args().text(1);
         if (!indexes.hasIndex(name)) {
-            indexes.create(Schema.parse(name, call.args().texts(2)));
+            indexes.create(Schema.parse(name, call.args().texts(2)), !call.mustObey());
             Requests.propagateAs(call, "_FT._CREATEIFNX");
         } else if (strictness == Strictness.STRICT) {
             throw new CommandError("Index already exists");
@@ -47,7 +47,7 @@ final class IndexWrites {
     CallOutcome alter(Call call, Strictness strictness) {
         Requests.checkForwardedCount(call, 5, Integer.MAX_VALUE);
         checkSize(call.args());
-        Index index = indexes.require(call, call.args().text(1));
+        Index index = indexes.requireDefinition(call, call.args().text(1));
         Arguments in = new Arguments(call.args().texts(2));
         boolean scans = !in.accept("SKIPINITIALSCAN");
         if (!in.accept("SCHEMA")) {
@@ -97,7 +97,7 @@ final class IndexWrites {
         if (strictness == Strictness.LENIENT && indexes.find(args.text(1)) == null) {
             return call.reply().ok();
         }
-        Index index = indexes.require(call, args.text(1));
+        Index index = indexes.requireDefinition(call, args.text(1));
         String given = args.count() == 3 ? args.text(2) : "";
         boolean hasOption = given.equalsIgnoreCase(option);
         boolean mustKeep = given.equalsIgnoreCase(KEEP_DOCUMENTS);
@@ -107,6 +107,9 @@ final class IndexWrites {
         boolean deletes = option.equals("DD") == hasOption || index.schema().temporarySeconds() > 0;
         if (deletes && !mustKeep && call.db().index() != 0) {
             throw new CommandError("Cannot delete the documents of an index from db != 0");
+        }
+        if (deletes && !mustKeep) {
+            indexes.require(call, index.name()); // An incomplete index does not know all its documents.
         }
         indexes.drop(index);
         if (deletes && !mustKeep) {

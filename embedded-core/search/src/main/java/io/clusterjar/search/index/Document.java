@@ -4,7 +4,6 @@ import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.text.Language;
 import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One version of a key in an index. Each write of the key replaces it with a document that has a higher ID. */
@@ -25,7 +24,7 @@ public final class Document {
     final long deadlineMs;
 
     /** The lists that hold this document, so that its removal needs no search. */
-    private final List<Postings<?>> lists = new ArrayList<>();
+    private final ArrayList<Postings<?>> lists = new ArrayList<>();
 
     /** The number of word positions in the document's postings. */
     int positionCount;
@@ -44,6 +43,7 @@ public final class Document {
     }
 
     <E> void addTo(Postings<E> list, E entry) {
+        lists.ensureCapacity(lists.size() + 1); // If memory runs out, no list may keep an entry that is not recorded.
         if (list.add(id, entry)) {
             lists.add(list);
         }

@@ -41,6 +41,8 @@ final class DocumentContent {
         this.index = index;
         this.source = source;
         Schema schema = index.schema();
+        index.memory.reserve(
+                IndexMemory.ENTRY_BYTES + 2L * Integer.BYTES * schema.fields().size());
         Datum ownScore = special(schema.scoreField());
         score = (float) (ownScore == null ? schema.score() : ownScore.number().orElse(schema.score()));
         Datum ownPayload = special(schema.payloadField());
@@ -84,6 +86,7 @@ final class DocumentContent {
             return false;
         }
         budget.spend(values.length);
+        index.memory.reserve((long) values.length * IndexMemory.ENTRY_BYTES);
         if (field.has(FieldOption.SORTABLE) && values.length > 0) {
             sortValues[field.number()] = Datum.of(values[0]);
         }
@@ -98,6 +101,7 @@ final class DocumentContent {
         byte[][] vectors = source.vectors(field, index.vectors(field));
         if (vectors != null && vectors.length > 0) {
             budget.spend(vectors.length * (1L + vectors[0].length / BYTES_PER_UNIT));
+            index.memory.reserve((long) vectors.length * (IndexMemory.ENTRY_BYTES + vectors[0].length));
             additions.add(document -> index.vectors(field).add(document.id(), vectors));
         }
         return vectors != null;
@@ -110,6 +114,7 @@ final class DocumentContent {
         }
         for (String value : values) {
             budget.spend(1 + value.length() / BYTES_PER_UNIT);
+            index.memory.reserve(IndexMemory.ENTRY_BYTES + value.length());
         }
         if (field.has(FieldOption.SORTABLE) && !values.isEmpty()) {
             String first = values.get(0);
@@ -128,6 +133,7 @@ final class DocumentContent {
             case TAG -> {
                 List<String> tags = Tags.split(field, values);
                 budget.spend(tags.size());
+                index.memory.reserve((long) tags.size() * IndexMemory.ENTRY_BYTES);
                 additions.add(document -> data.addTags(document, tags));
             }
             case GEO -> {

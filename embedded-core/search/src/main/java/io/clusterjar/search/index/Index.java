@@ -24,6 +24,7 @@ public final class Index {
     private final Stemmers stemmers;
     private final Synonyms synonyms;
     private final SearchConfig config;
+    final IndexMemory memory;
     private final Postings<Document> documents = new Postings<>();
     private final Map<String, Document> documentsByKey = new HashMap<>();
     private final NavigableMap<String, Postings<Posting>> terms = new TreeMap<>();
@@ -41,7 +42,8 @@ public final class Index {
     /** The ID of the newest document. */
     int maxId;
 
-    Index(Schema schema, Synonyms synonyms, Stemmers stemmers, SearchConfig config, long nowMs) {
+    Index(Schema schema, Synonyms synonyms, Stemmers stemmers, SearchConfig config, IndexMemory memory, long nowMs) {
+        this.memory = memory;
         this.synonyms = synonyms;
         this.config = config;
         this.schema = schema;
@@ -61,10 +63,11 @@ public final class Index {
 
     Document add(String key, DocumentContent content, long deadlineMs) {
         Document document = new Document(++maxId, key, content, deadlineMs);
-        documents.add(document.id(), document);
         try {
             documentsByKey.put(key, document);
+            documents.add(document.id(), document);
             content.text.terms.forEach((term, occurrences) -> {
+                memory.reserve(IndexMemory.ENTRY_BYTES);
                 Posting posting = occurrences.toPosting(document, schema);
                 document.addTo(Postings.in(terms, term), posting);
                 document.positionCount += posting.positions().length;
@@ -79,7 +82,9 @@ public final class Index {
     void remove(Document document) {
         count(document, -1);
         documentsByKey.remove(document.key());
-        documents.remove(document.id());
+        if (documents.find(document.id()) != null) { // A partial document may lack the entry.
+            documents.remove(document.id());
+        }
         document.leaveLists();
         for (FieldData field : fields) {
             if (field.vectors != null) {

@@ -36,8 +36,11 @@ final class Indexer {
 
     private long latestMs;
 
-    /** True if a scan ran out of memory. The next command that uses the index repeats it. */
-    private boolean isScanIncomplete;
+    /** The key at which a scan ran out of memory. The next command that uses the index resumes there. */
+    private @Nullable String scanResumesAt;
+
+    /** The keys that are left out for lack of memory. The next command that uses the index retries them. */
+    private final NavigableSet<String> postponed = new TreeSet<>();
 
     Indexer(Index index) {
         this.index = index;
@@ -47,28 +50,55 @@ final class Indexer {
         return index;
     }
 
+    /** Returns false if keys are left out for lack of memory. */
+    boolean isComplete() {
+        return scanResumesAt == null && postponed.isEmpty();
+    }
+
     /** Indexes all keys again. They are sorted, so that nodes with the same keys order equal scores alike. */
     void scan(Database db, long nowMs) {
-        isScanIncomplete = true;
+        scanFrom("", db, nowMs);
+    }
+
+    private void scanFrom(String first, Database db, long nowMs) {
+        scanResumesAt = first;
+        List<String> keys;
+        try {
+            keys = coveredKeys(db, first);
+        } catch (OutOfMemoryError e) {
+            return; // The index stays incomplete, which queries report.
+        }
+        for (String key : keys) {
+            scanResumesAt = key;
+            if (!update(db, key, nowMs)) {
+                return;
+            }
+        }
+        scanResumesAt = null;
+    }
+
+    private List<String> coveredKeys(Database db, String first) {
         List<String> keys = new ArrayList<>();
         db.forEachWhile(entry -> {
             String key = Bytes.text(entry.key());
-            if (index.schema().covers(key)) {
+            if (index.schema().covers(key) && key.compareTo(first) >= 0) {
+                index.memory.reserve(IndexMemory.ENTRY_BYTES + key.length());
                 keys.add(key);
             }
             return true;
         });
         keys.sort(null);
-        for (String key : keys) {
-            update(db, key, nowMs);
-        }
-        isScanIncomplete = false;
+        return keys;
     }
 
-    /** Applies the expiry times that have passed since the last call. */
+    /** Retries the keys that are left out, and applies the expiry times that have passed since the last call. */
     void advanceTo(Database db, long nowMs) {
-        if (isScanIncomplete) {
-            scan(db, nowMs);
+        boolean hasMemory = true;
+        while (hasMemory && !postponed.isEmpty()) {
+            hasMemory = update(db, postponed.first(), nowMs);
+        }
+        if (hasMemory && scanResumesAt != null) {
+            scanFrom(scanResumesAt, db, nowMs);
         }
         if (nowMs < latestMs) {
             latestMs = nowMs;
@@ -95,15 +125,27 @@ final class Indexer {
         }
     }
 
-    /** Replaces the document of a key with the key's current value. */
-    void update(Database db, String key, long nowMs) {
+    /** Replaces the document of a key with the key's current value. Returns false if it is postponed. */
+    boolean update(Database db, String key, long nowMs) {
         if (!index.schema().covers(key)) {
-            return;
+            return true;
         }
         if (index.maxId == MAX_ID) {
             renumber(db, nowMs);
         }
-        remove(key);
+        try {
+            remove(key);
+            add(db, key, nowMs);
+            return true;
+        } catch (OutOfMemoryError e) {
+            remove(key);
+            postponed.add(key);
+            index.errors().add(key, "Not enough memory to index the document");
+            return false;
+        }
+    }
+
+    private void add(Database db, String key, long nowMs) {
         KeyEntry entry = db.find(Bytes.latin1(key));
         Source source = entry == null ? null : sourceOf(entry, nowMs);
         if (entry == null || source == null) {
@@ -133,6 +175,7 @@ final class Indexer {
 
     private void remove(String key) {
         withExpiredData.remove(key);
+        postponed.remove(key);
         Document document = index.document(key);
         if (document != null) {
             expiring.remove(document);

@@ -71,8 +71,18 @@ public final class Indexes implements KeyspaceListener {
         return indexer == null ? null : indexer.index();
     }
 
-    /** Returns an index that the caller may read, without its expired keys and fields. */
+    /** Returns an index that the caller may read, with all its keys except the expired keys and fields. */
     public Index require(Call call, String name) {
+        Index index = requireDefinition(call, name);
+        if (!indexer(index).isComplete()) {
+            throw new CommandError("OOM Not enough memory to index all keys of " + index.name()
+                    + ". Delete keys, drop the index without its documents, or enlarge the heap");
+        }
+        return index;
+    }
+
+    /** Works like {@link #require}, but also returns an index that leaves keys out for lack of memory. */
+    public Index requireDefinition(Call call, String name) {
         Index index = find(name);
         if (index == null) {
             throw new CommandError(name + ": no such index");
@@ -116,8 +126,12 @@ public final class Indexes implements KeyspaceListener {
 
     // ---- Changes
 
-    /** Adds an index with an unused name, and indexes the existing keys before it returns. */
-    public void create(Schema schema) {
+    /**
+     * Adds an index with an unused name, and indexes the existing keys before it returns.
+     *
+     * @param mayRefuse true to fail if the index does not fit in memory, false to keep it incomplete
+     */
+    public void create(Schema schema, boolean mayRefuse) {
         if (indexers.size() == MAX_INDEXES) {
             throw new CommandError("Maximum number of indexes (" + MAX_INDEXES + ") reached");
         }
@@ -125,7 +139,7 @@ public final class Indexes implements KeyspaceListener {
             throw new CommandError("ON JSON needs the JSON module; request it together with the Search module");
         }
         Definition definition = new Definition(schema, new Synonyms());
-        open(definition, !schema.has(IndexOption.SKIPINITIALSCAN));
+        open(definition, !schema.has(IndexOption.SKIPINITIALSCAN), mayRefuse);
         definitions.indexes.put(schema.name(), definition);
         definitionsChanged();
     }
@@ -147,6 +161,7 @@ public final class Indexes implements KeyspaceListener {
         close(index);
         definitions.indexes.remove(index.name());
         definitions.aliases.values().removeIf(index.name()::equals);
+        context.memory().onReleased();
         definitionsChanged();
     }
 
@@ -186,10 +201,17 @@ public final class Indexes implements KeyspaceListener {
         definitions = new Definitions();
     }
 
-    private void open(Definition definition, boolean scans) {
+    private void open(Definition definition, boolean scans, boolean mayRefuse) {
         Indexer indexer = newIndexer(definition);
         if (scans) {
+            indexer.index().memory.setOptional(mayRefuse);
             indexer.scan(database(), context.nowMs());
+            indexer.index().memory.setOptional(false);
+        }
+        if (mayRefuse && !indexer.isComplete()) {
+            context.memory().onReleased();
+            throw new CommandError("OOM Not enough memory to index the existing keys. Index fewer keys or fields,"
+                    + " or enlarge the heap");
         }
         indexers.put(definition.schema().name(), indexer);
         temporary.add(indexer.index());
@@ -201,7 +223,9 @@ public final class Indexes implements KeyspaceListener {
     }
 
     private Indexer newIndexer(Definition definition) {
-        return new Indexer(new Index(definition.schema(), definition.synonyms(), stemmers, config, context.nowMs()));
+        IndexMemory memory = new IndexMemory(context.memory());
+        return new Indexer(
+                new Index(definition.schema(), definition.synonyms(), stemmers, config, memory, context.nowMs()));
     }
 
     private Indexer indexer(Index index) {
@@ -253,7 +277,7 @@ public final class Indexes implements KeyspaceListener {
         closeAll();
         if (context.keyspace().auxiliary(Definitions.TYPE) instanceof Definitions loaded) {
             definitions = loaded;
-            loaded.indexes.values().forEach(definition -> open(definition, true));
+            loaded.indexes.values().forEach(definition -> open(definition, true, false));
         }
     }
 }

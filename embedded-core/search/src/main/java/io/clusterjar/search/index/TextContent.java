@@ -90,6 +90,7 @@ final class TextContent {
     private void count(String term, Field field, int weight) {
         budget.spend(1);
         Occurrences occurrences = terms.computeIfAbsent(term, unused -> new Occurrences());
+        index.memory.reserve(occurrences.count == 0 ? IndexMemory.ENTRY_BYTES + term.length() : 2 * Integer.BYTES);
         occurrences.add(field, position, weight);
         maxFrequency = Math.max(maxFrequency, occurrences.frequency);
     }

@@ -65,7 +65,7 @@ public final class WordCommands implements CommandGroup {
     private CallOutcome updateSynonyms(Call call) {
         String name = "_FT.SYNUPDATE";
         Arity.check(call, name, 4, ANY);
-        Index index = indexes.require(call, call.args().text(1));
+        Index index = indexes.requireDefinition(call, call.args().text(1));
         reserve(call);
         boolean skipsScan = call.args().is(3, "skipinitialscan");
         List<String> terms = call.args().texts(skipsScan ? 4 : 3);
@@ -81,7 +81,7 @@ public final class WordCommands implements CommandGroup {
     private CallOutcome dumpSynonyms(Call call) {
         Arity.check(call, "FT.SYNDUMP", 2, 2);
         Map<String, List<String>> entries =
-                indexes.require(call, call.args().text(1)).synonyms().entries();
+                indexes.requireDefinition(call, call.args().text(1)).synonyms().entries();
         Reply reply = call.reply();
         reply.map(entries.size());
         entries.forEach((term, groups) -> {

@@ -3,6 +3,7 @@ package io.clusterjar.search.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.util.Bytes;
@@ -14,8 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class IndexerTest {
     private final Schema schema = Schema.parse("i", List.of("SCHEMA", "n", "NUMERIC", "p", "GEO"));
-    private final Index index =
-            new Index(schema, new Synonyms(), new Stemmers(), new SearchConfig(new ServerConfig()), 0);
+    private final LimitedMemory memory = new LimitedMemory();
+    private final Index index = new Index(
+            schema, new Synonyms(), new Stemmers(), new SearchConfig(new ServerConfig()), new IndexMemory(memory), 0);
     private final Indexer indexer = new Indexer(index);
     private final Database db = new Database(0, 1, false);
 
@@ -46,6 +48,50 @@ class IndexerTest {
         assertThat(index.withinRadius(place, 0, 5, 1200, new WorkBudget(6)))
                 .extracting(Document::key)
                 .containsExactly("p499", "p500", "p501");
+    }
+
+    @Test
+    void shouldCompleteIndexWhereverMemoryRanOut() {
+        Schema wide = Schema.parse("w", List.of("SCHEMA", "t", "TEXT", "t", "AS", "g", "TAG", "n", "NUMERIC"));
+        put("a", "t", "red lamps, green");
+        put("b", "n", "1");
+        put("c", "t", "green");
+        Indexer complete = newIndexer(wide);
+        complete.scan(db, 0);
+
+        for (int grants = 0; grants < 20; grants++) {
+            Indexer starved = newIndexer(wide);
+            memory.grants = grants;
+            starved.scan(db, 0);
+            starved.update(db, "a", 0);
+            starved.advanceTo(db, 0);
+            assertThat(starved.isComplete()).isFalse();
+
+            memory.grants = Long.MAX_VALUE;
+            starved.advanceTo(db, 0);
+            assertThat(starved.isComplete()).isTrue();
+            assertThat(IndexDump.of(starved.index())).isEqualTo(IndexDump.of(complete.index()));
+        }
+    }
+
+    private Indexer newIndexer(Schema definition) {
+        return new Indexer(
+                new Index(definition, new Synonyms(), index.stemmers(), index.config(), new IndexMemory(memory), 0));
+    }
+
+    /** Grants a number of allocations. */
+    private static final class LimitedMemory implements Memory {
+        long grants = Long.MAX_VALUE;
+
+        @Override
+        public boolean canAllocate(long bytes) {
+            return grants-- > 0;
+        }
+
+        @Override
+        public boolean canStore(long bytes) {
+            return canAllocate(bytes);
+        }
     }
 
     private void put(String key, String field, String value) {

@@ -87,7 +87,9 @@ public final class RequestFuzzer {
         SplittableRandom random = new SplittableRandom(seed);
         int wanted = donors.isEmpty() ? 0 : Integer.getInteger("fuzz.mutants", DEFAULT_MUTANTS);
         while (mutants < wanted) {
-            Scenario scenario = recording.scenarios().get(random.nextInt(recording.scenarios().size()));
+            Scenario scenario = recording
+                    .scenarios()
+                    .get(random.nextInt(recording.scenarios().size()));
             int protocol = 2 + random.nextInt(2);
             try (RespClient master = ReplayedServer.connect(masterPort, protocol);
                     RespClient replica = ReplayedServer.connect(replicaPort, protocol)) {
@@ -170,7 +172,11 @@ public final class RequestFuzzer {
     }
 
     private static String fullSyncs(RespClient master) {
-        return master.call("INFO", "stats").lines().filter(line -> line.startsWith("sync_full")).findFirst().orElseThrow();
+        return master.call("INFO", "stats")
+                .lines()
+                .filter(line -> line.startsWith("sync_full"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private List<String> shownRequest() {
