@@ -193,6 +193,21 @@
       </dependency>
       <dependency>
         <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-bloom</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-timeseries</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
+        <artifactId>clusterjar-vectorset</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.clusterjar</groupId>
         <artifactId>clusterjar-junit4</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -24,6 +24,9 @@
     <module>chronicle</module>
     <module>json</module>
     <module>search</module>
+    <module>bloom</module>
+    <module>timeseries</module>
+    <module>vectorset</module>
     <module>edge</module>
     <module>control</module>
     <module>cli</module>

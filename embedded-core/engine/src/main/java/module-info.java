@@ -27,19 +27,25 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.cluster.migration to
             io.clusterjar.core;
     exports io.clusterjar.engine.command to
+            io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.json,
-            io.clusterjar.search;
+            io.clusterjar.search,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
     exports io.clusterjar.engine.command.geo to
             io.clusterjar.search;
     exports io.clusterjar.engine.config to
+            io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.json,
             io.clusterjar.runtime,
             io.clusterjar.search,
-            io.clusterjar.server;
+            io.clusterjar.server,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
     exports io.clusterjar.engine.core to
             io.clusterjar.core,
             io.clusterjar.server;
@@ -48,11 +54,14 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.intercept to
             io.clusterjar.core;
     exports io.clusterjar.engine.module to
+            io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.json,
             io.clusterjar.search,
-            io.clusterjar.server;
+            io.clusterjar.server,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
     exports io.clusterjar.engine.node to
             io.clusterjar.core,
             io.clusterjar.edge,
@@ -67,33 +76,45 @@ module io.clusterjar.engine {
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.port.memory to
+            io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.json,
             io.clusterjar.runtime,
-            io.clusterjar.search;
+            io.clusterjar.search,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
     exports io.clusterjar.engine.port.net to
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.port.time to
+            io.clusterjar.bloom,
             io.clusterjar.control,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.json,
             io.clusterjar.junit5,
             io.clusterjar.runtime,
-            io.clusterjar.search;
+            io.clusterjar.search,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
     exports io.clusterjar.engine.profile to
+            io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.json,
             io.clusterjar.search,
-            io.clusterjar.server;
+            io.clusterjar.server,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
     exports io.clusterjar.engine.protocol to
+            io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.json,
-            io.clusterjar.search;
+            io.clusterjar.search,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
     exports io.clusterjar.engine.proxy.predixy to
             io.clusterjar.core;
     exports io.clusterjar.engine.proxy.twemproxy to
@@ -113,17 +134,23 @@ module io.clusterjar.engine {
             io.clusterjar.edge,
             io.clusterjar.search;
     exports io.clusterjar.engine.store to
+            io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.json,
-            io.clusterjar.search;
+            io.clusterjar.search,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
     exports io.clusterjar.engine.util to
+            io.clusterjar.bloom,
             io.clusterjar.chronicle,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.json,
             io.clusterjar.runtime,
             io.clusterjar.search,
-            io.clusterjar.server;
+            io.clusterjar.server,
+            io.clusterjar.timeseries,
+            io.clusterjar.vectorset;
 
     uses io.clusterjar.engine.module.ServerModule;
 }

@@ -1,0 +1,5 @@
+/** The TimeSeries module of Redis 8. */
+@NullMarked
+package io.clusterjar.timeseries;
+
+import org.jspecify.annotations.NullMarked;
