@@ -20,5 +20,14 @@ public enum RedisModule {
      * The {@code FT.*} commands, from the artifact {@code io.clusterjar:clusterjar-search}. An index on JSON documents
      * also needs {@link #JSON}.
      */
-    SEARCH
+    SEARCH,
+    /**
+     * The {@code BF.*}, {@code CF.*}, {@code CMS.*}, {@code TOPK.*} and {@code TDIGEST.*} commands, from the artifact
+     * {@code io.clusterjar:clusterjar-bloom}.
+     */
+    BLOOM,
+    /** The {@code TS.*} commands, from the artifact {@code io.clusterjar:clusterjar-timeseries}. */
+    TIMESERIES,
+    /** Vector sets, such as {@code VADD} and {@code VSIM}, from the artifact {@code io.clusterjar:clusterjar-vectorset}. */
+    VECTOR_SET
 }

@@ -22,18 +22,18 @@ public enum KnownModule {
     BLOOM(
             "bloom",
             "Bloom",
-            false,
+            true,
             "redisbloom rebloom",
             "bf. cf. cms. topk. tdigest.",
             "bf- cf-",
             "bloom cuckoo cms topk tdigest",
             "MBbloom-- MBbloomCF CMSk-TYPE TopK-TYPE TDIS-TYPE"),
-    TIMESERIES("timeseries", "TimeSeries", false, "redistimeseries", "ts.", "ts-", "timeseries", "TSDB-TYPE"),
+    TIMESERIES("timeseries", "TimeSeries", true, "redistimeseries", "ts.", "ts-", "timeseries", "TSDB-TYPE"),
     /** Built into Redis 8, so it has no file. */
     VECTOR_SET(
             "vectorset",
             "vector set",
-            false,
+            true,
             "",
             "vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim",
             "",
