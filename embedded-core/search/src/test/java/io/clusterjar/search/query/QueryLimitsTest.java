@@ -120,4 +120,23 @@ class QueryLimitsTest {
         return Bytes.toByteString(
                 new String(IntStream.range(0x4e00, 0x4e00 + count).toArray(), 0, count));
     }
+
+    @Test
+    void shouldCountEditDistancesAgainstTimeout() {
+        try (SearchServer own = new SearchServer()) {
+            own.createIndex("t TEXT NOSTEM");
+            for (int i = 0; i < 100; i++) {
+                own.run("HSET", "k" + i, "t", "lantern" + i + " lanterns" + i);
+            }
+            own.run("CONFIG", "SET", "search-timeout", "1");
+            String timeout = "-Timeout limit was reached";
+
+            assertEquals(timeout, own.search("%%%lanternxyz%%%|".repeat(20) + "x"));
+            assertEquals(
+                    timeout,
+                    own.call("FT.SPELLCHECK", "i", "lanternxyz ".repeat(20), "DISTANCE", "3")
+                            .strip());
+            assertEquals("k77", own.search("%lanterns77x%"));
+        }
+    }
 }
