@@ -1,5 +1,9 @@
 package io.clusterjar.docs;
 
+import io.clusterjar.junit5.RedisCluster;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.ClusterNode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -53,5 +57,20 @@ class ModulesGuideTest {
                     .hasSize(5)
                     .contains(file + ":5: +bf.add (the nodes start without that module)");
         }
+    }
+
+    @Test
+    @RedisCluster(replicas = 0, modules = RedisModule.SEARCH)
+    void shouldFailASearchWhenAShardIsCutOff(EmbeddedCluster cluster) {
+        ClusterNode node = cluster.node(0);
+        node.execute("FT.CREATE", "products", "SCHEMA", "name", "TEXT");
+
+        cluster.network().isolate(cluster.node(1));
+        cluster.await().fastForward().until("cluster_state:fail", () -> isDown(node));
+        assertThatThrownBy(() -> node.execute("FT.SEARCH", "products", "*")).hasMessageContaining("CLUSTERDOWN");
+    }
+
+    private static boolean isDown(ClusterNode node) {
+        return String.valueOf(node.execute("CLUSTER", "INFO")).contains("cluster_state:fail");
     }
 }

@@ -148,7 +148,7 @@ class ModuleSelectionTest {
     void shouldNameTheOptionWhenAParameterHasNoModule() {
         assertThatIllegalArgumentException()
                 .isThrownBy(EmbeddedRedis.builder().modules(JSON).config("search-timeout", "1")::spec)
-                .withMessageContainingAll("io.clusterjar:clusterjar-search", "modules(RedisModule.SEARCH)");
+                .withMessageContainingAll("Set modules(RedisModule.SEARCH)", "modules = RedisModule.SEARCH");
     }
 
     @Test
@@ -201,5 +201,11 @@ class ModuleSelectionTest {
         assertThatThrownBy(EmbeddedRedis.builder().engine(NodeEngine.PROCESS).modules(JSON)::start)
                 .isInstanceOf(EngineLimitException.class)
                 .hasMessageContaining("modules(..)");
+    }
+
+    @ParameterizedTest
+    @EnumSource(RedisModule.class)
+    void shouldNotAskForADependencyThatIsPresent(RedisModule module) {
+        assertThat(KnownModule.valueOf(module.name()).advice()).startsWith("Set modules(");
     }
 }

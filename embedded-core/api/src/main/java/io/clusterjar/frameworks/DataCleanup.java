@@ -1,5 +1,11 @@
 package io.clusterjar.frameworks;
 
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.launch.ModuleDefinitions;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import io.clusterjar.Await;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
@@ -10,7 +16,7 @@ import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.managed.ControlPlane;
 
-/** Cleans up between tests without a reset, so that roles and parameters are kept. */
+/** Cleans up between tests without a reset, so that roles, parameters and Search indexes are kept. */
 public final class DataCleanup {
     private DataCleanup() {}
 
@@ -34,10 +40,12 @@ public final class DataCleanup {
         if (control != null) {
             deployment.atSafepoint(control::onCleanup); // Disconnects the clients of former masters.
         }
+        Map<Server, ModuleDefinitions> definitions = definitions(deployment); // FLUSHALL drops them.
         try {
             handle.masters().forEach(master -> master.execute("FLUSHALL"));
+            boolean hasDefinitions = restore(deployment, definitions);
             deployment.atSafepoint(launcher::restoreClocks); // The waits have advanced the clock.
-            if (InternalCalls.call(() -> launcher.data().restore(launcher))) {
+            if (InternalCalls.call(() -> launcher.data().restore(launcher)) || hasDefinitions) {
                 handle.await().replicated();
             }
             deployment.atSafepoint(() -> {
@@ -47,6 +55,36 @@ public final class DataCleanup {
             });
         } catch (RedisErrorException e) {
             deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
+            restoreAfterReset(handle, definitions.values());
         }
+    }
+
+    private static Map<Server, ModuleDefinitions> definitions(Deployment deployment) {
+        Map<Server, ModuleDefinitions> byMaster = new LinkedHashMap<>();
+        deployment.atSafepoint(
+                () -> masters(deployment).forEach(node -> byMaster.put(node, new ModuleDefinitions(node.managedNode()))));
+        byMaster.values().removeIf(ModuleDefinitions::isEmpty);
+        return byMaster;
+    }
+
+    private static boolean restore(Deployment deployment, Map<Server, ModuleDefinitions> byMaster) {
+        deployment.atSafepoint(() ->
+                byMaster.forEach((master, saved) -> saved.restore(deployment.launcher(), master.managedNode())));
+        return !byMaster.isEmpty();
+    }
+
+    /** Gives every master all definitions, because a reset can change the roles. */
+    private static void restoreAfterReset(RedisDeployment handle, Collection<ModuleDefinitions> definitions) {
+        if (definitions.isEmpty()) {
+            return;
+        }
+        Deployment deployment = Handles.deployment(handle);
+        deployment.atSafepoint(() -> masters(deployment)
+                .forEach(master -> definitions.forEach(saved -> saved.restore(deployment.launcher(), master.managedNode()))));
+        handle.await().replicated();
+    }
+
+    private static List<Server> masters(Deployment deployment) {
+        return deployment.nodes().stream().filter(node -> node.isRunning() && node.isMaster()).toList();
     }
 }

@@ -79,7 +79,8 @@ class DeploymentOptionTest {
                 .isNotEqualTo(none.with("modules", "--modules", "json"));
         assertThat(none.with("modules", "--modules", "")).isEqualTo(none);
         assertInvalid(
-                both, "The JSON module is not on the class path; add the dependency io.clusterjar:clusterjar-json");
+                both, "The JSON and Search modules are not on the class path; add the dependencies"
+ + " io.clusterjar:clusterjar-json and io.clusterjar:clusterjar-search");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> none.with("modules", "--modules", "json,graph"))
                 .withMessage("--modules=graph is not one of [json, search]");

@@ -50,6 +50,7 @@ public final class Main {
 
             Modules (json and search; a loadmodule directive also selects them):
                    java -jar clusterjar-server.jar --modules json,search
+                   java -jar clusterjar-server.jar redis.conf --loadmodule "" --modules json (skip the file's modules)
 
             Every redis.conf directive can be passed as an option: --name value.
             """;
@@ -186,6 +187,8 @@ public final class Main {
             config.modules().request(module);
         }
         ServerConfReader directives = new ServerConfReader(config, workingDirectory, sentinel);
+        directives.selectModules(
+                overrides.get(overrides.size() - 1), skipped -> err.println("Skipped for lack of its module: " + skipped));
         if (file != null) {
             directives.read(file);
         }

@@ -1,5 +1,11 @@
 package io.clusterjar.server;
 
+import io.clusterjar.engine.config.RedisConfParser.Line;
+import io.clusterjar.engine.config.ModuleRules;
+import io.clusterjar.engine.config.Modules;
+import io.clusterjar.engine.config.KnownModule;
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.FatalConfigException;
@@ -21,15 +27,84 @@ import java.util.function.Consumer;
 
 /** Reads a server's configuration files and command line with {@link RedisConfParser}, from the host file system. */
 final class ServerConfReader {
+    private static final String LOAD_MODULE = "loadmodule";
+
     private final ServerConfig config;
     private final ServerDirectory directory;
     private final RedisConfParser parser;
+    private final boolean forSentinel;
+    /** Receives what is skipped. Null unless the modules of the files are skipped. */
+    private @Nullable Consumer<String> onSkipped;
 
     /** Also accepts {@code sentinel} directives if {@code forSentinel} is true. */
     ServerConfReader(ServerConfig config, Path directory, boolean forSentinel) {
         this.config = config;
+        this.forSentinel = forSentinel;
         this.directory = new ServerDirectory(directory);
         parser = new RedisConfParser(config, new FileSystem(), forSentinel);
+    }
+
+    /**
+     * Applies {@code --loadmodule ""}, if the command line has it: the {@code loadmodule} directives of the files are
+     * skipped, as are the parameters and ACL rules of modules that the command line does not name. Call it first.
+     */
+    void selectModules(ConfigSource commandLine, Consumer<String> skipped) {
+        List<Line> loads = new ArrayList<>();
+        int number = 0;
+        for (String text : commandLine.lines()) {
+            Line line = new Line(commandLine.name(), ++number, text);
+            if (text.regionMatches(true, 0, LOAD_MODULE + " ", 0, LOAD_MODULE.length() + 1)) {
+                loads.add(line);
+            }
+        }
+        if (!forSentinel && loads.removeIf(line -> line.text().endsWith(" \"\""))) {
+            loads.forEach(parser::read);
+            onSkipped = skipped;
+        }
+    }
+
+    /** Returns true if the line concerns modules and needs no further parsing. */
+    private boolean interceptModules(Line line) {
+        String name = line.name();
+        Consumer<String> skipped = onSkipped;
+        if (skipped == null) {
+            if (name.equals(LOAD_MODULE) && !forSentinel && !line.arguments().isEmpty()) {
+                checkLoadable(line.arguments());
+            }
+            return false;
+        }
+        String place = line.source() + ":" + line.number() + ": ";
+        if (name.equals("user")) {
+            Line kept = ModuleRules.removeAbsent(line, config, true, rule -> skipped.accept(place + rule));
+            if (!kept.equals(line)) {
+                parser.read(kept);
+            }
+            return !kept.equals(line);
+        } else if (name.equals(LOAD_MODULE)) {
+            String path = line.arguments().isEmpty() ? "" : line.arguments().get(0);
+            if (!path.isEmpty() && !isRequested(KnownModule.ofFile(path))) {
+                skipped.accept(place + ConfigSource.readable(line.text()));
+            }
+            return true;
+        } else if (Modules.hasParameter(name) && !isRequested(KnownModule.ofParameter(name))) {
+            skipped.accept(place + name);
+            return true;
+        }
+        return false;
+    }
+
+    /** Adds the remedy to the error for a module that cannot be loaded. */
+    private static void checkLoadable(List<String> words) {
+        try {
+            new ServerConfig().modules().load(ConfigSource.readable(words.get(0)), words.subList(1, words.size()));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    e.getMessage() + ". To skip the file's modules, pass --loadmodule \"\" and name those that you need with --modules", e);
+        }
+    }
+
+    private boolean isRequested(@Nullable KnownModule module) {
+        return module != null && config.modules().isRequested(module.id());
     }
 
     /** Returns the working directory after applying {@code dir}. */
@@ -114,6 +189,11 @@ final class ServerConfReader {
                 throw new IllegalArgumentException("Can't chdir to '" + path + "': " + e.reason(), e);
             }
             return directory().toString();
+        }
+
+        @Override
+        public boolean intercept(Line line) {
+            return interceptModules(line);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.clusterjar.server;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -305,5 +306,36 @@ class RedisConfParserTest {
         assertThat(config.number(ConfigKey.PORT)).isEqualTo(7001);
         assertThat(config.text(ConfigKey.REQUIREPASS)).isEqualTo(password);
         assertThat(arguments.readsStdin()).isEqualTo(line.endsWith(" -"));
+    }
+
+    @Test
+    void shouldSkipTheModulesOfAFileWhenTheCommandLineHasAnEmptyLoadmodule() {
+        ConfigSource commandLine = ConfigSource.of(
+                "the command line",
+                ServerCommandLine.parse(List.of("--loadmodule", "", "--loadmodule", "redisearch.so")).options());
+        List<String> skipped = new ArrayList<>();
+        ServerConfReader parser = parser();
+
+        parser.selectModules(commandLine, skipped::add);
+        read(parser, """
+                loadmodule /opt/custom.so
+                loadmodule /opt/redisearch.so
+                bf-error-rate 0.1
+                search-timeout 9
+                user app on nopass +@search +bf.add
+                """);
+        parser.read(commandLine);
+
+        assertThat(config.modules().ids()).containsExactly("search");
+        assertThat(skipped)
+                .containsExactly(
+                        "redis.conf:1: loadmodule /opt/custom.so", "redis.conf:3: bf-error-rate", "redis.conf:5: +bf.add");
+    }
+
+    @Test
+    void shouldNameTheRemedyWhenAModuleCannotBeLoaded() {
+        assertThatExceptionOfType(FatalConfigException.class)
+                .isThrownBy(() -> read(parser(), "loadmodule /opt/custom.so"))
+                .withMessageContaining("--loadmodule \"\"");
     }
 }

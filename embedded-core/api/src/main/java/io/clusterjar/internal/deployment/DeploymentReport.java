@@ -34,6 +34,10 @@ public final class DeploymentReport {
         if (!hints.isEmpty()) {
             appendSection(out, "unsupported requests", abridge(hints));
         }
+        List<String> indexes = indexHints(deployment);
+        if (!indexes.isEmpty()) {
+            appendSection(out, "missing indexes", indexes);
+        }
         exits(deployment)
                 .forEach((name, exit) ->
                         out.append(name).append(' ').append(exit).append('\n'));
@@ -109,6 +113,11 @@ public final class DeploymentReport {
                         entry.getValue().stream().flatMap(request -> hints.explain(entry.getKey(), request).stream()))
                 .distinct()
                 .toList();
+    }
+
+    /** Explains the failed requests whose Search index is missing on some or all masters. */
+    public static List<String> indexHints(Deployment deployment) {
+        return abridge(deployment.launcher().query(() -> IndexHints.of(deployment)));
     }
 
     private static List<String> abridge(List<String> all) {

@@ -22,13 +22,17 @@ public final class DeploymentSummary {
         return deployment.chaos().reportLines();
     }
 
-    /** Returns the version hints, the logs of dead servers and the clock offsets, if there are any, and the nodes. */
+    /** Returns the hints, the logs of dead servers and the clock offsets, if there are any, and the nodes. */
     public static List<Section> hintsAndNodes(Deployment deployment) {
         List<Section> sections = new ArrayList<>();
         List<String> hints = DeploymentReport.versionHints(deployment);
         if (!hints.isEmpty()) {
             sections.add(
                     Section.of("unsupported requests", ReportText.count(hints.size(), "unsupported request"), hints));
+        }
+        List<String> indexes = DeploymentReport.indexHints(deployment);
+        if (!indexes.isEmpty()) {
+            sections.add(Section.of("missing indexes", "missing indexes", indexes));
         }
         List<Item> logs = new ArrayList<>();
         DeploymentReport.exits(deployment)

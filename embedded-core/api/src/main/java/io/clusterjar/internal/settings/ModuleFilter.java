@@ -1,5 +1,6 @@
 package io.clusterjar.internal.settings;
 
+import io.clusterjar.engine.config.ModuleRules;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.config.Modules;
@@ -17,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Selects the modules of the user's files, and removes the directives and ACL rules of those that are skipped. */
 final class ModuleFilter {
     private static final String LOAD_MODULE = "loadmodule";
-
-    /** A rule for a command or category, alone or at either end of a selector. */
-    private static final Pattern RULE =
-            Pattern.compile("(?<=\\s|\\s\\()[+-](@?)([\\w.-]+)(\\|[\\w.-]+)?(?=\\)?(\\s|$))");
 
     private final ConfigDraft draft;
     private final ServerConfig config;
@@ -103,28 +100,6 @@ final class ModuleFilter {
 
     /** Returns a {@code user} line without its rules for skipped modules, and any other line unchanged. */
     Line withoutModuleRules(Line line) {
-        if (!line.text().stripLeading().regionMatches(true, 0, "user", 0, "user".length())) {
-            return line;
-        }
-        StringBuilder kept = new StringBuilder();
-        Matcher rule = RULE.matcher(line.text());
-        while (rule.find()) {
-            if (isAbsent(!rule.group(1).isEmpty(), rule.group(2).toLowerCase(Locale.ROOT))) {
-                overridden.add(line.source() + ":" + line.number() + ": " + ConfigSource.readable(rule.group()) + " ("
-                        + reason() + ")");
-                rule.appendReplacement(kept, "");
-            }
-        }
-        return new Line(line.source(), line.number(), rule.appendTail(kept).toString());
-    }
-
-    private boolean isAbsent(boolean isCategory, String name) {
-        KnownModule owner = isCategory ? KnownModule.ofAclCategory(name) : KnownModule.ofCommand(name);
-        if (isLoaded(owner)) {
-            return false;
-        } else if (owner == KnownModule.VECTOR_SET && config.profile().has(ConfigFeature.BUILT_IN_VECTOR_SETS)) {
-            return true;
-        }
-        return draft.skipsModules() && (owner != null || (!isCategory && name.contains(".")));
+        return ModuleRules.removeAbsent(line, config, draft.skipsModules(), rule -> overridden.add(line.source() + ":" + line.number() + ": " + rule + " (" + reason() + ")"));
     }
 }

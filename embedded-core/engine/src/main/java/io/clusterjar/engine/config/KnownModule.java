@@ -86,8 +86,21 @@ public enum KnownModule {
 
     /** Returns a sentence that tells how to load the module, which must have an {@link #artifact}. */
     public String advice() {
-        return "Add the dependency io.clusterjar:" + artifact() + " and set modules(RedisModule." + name()
-                + ") or --modules " + id;
+        return (isOnClassPath() ? "Set" : "Add the dependency io.clusterjar:" + artifact() + " and set")
+                + " modules(RedisModule." + name() + ") on a builder, modules = RedisModule." + name()
+                + " in an annotation, or --modules " + id;
+    }
+
+    /** Looks for the module's service class, such as {@code io.clusterjar.json.JsonModule}, without loading it. */
+    private boolean isOnClassPath() {
+        String service = id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1) + "Module";
+        return KnownModule.class.getClassLoader().getResource("io/clusterjar/" + id + "/" + service + ".class") != null;
+    }
+
+    /** Describes a command in an AOF, which can be the internal form of what a client has sent. */
+    public String describeLogged(String command) {
+        boolean isDefinition = this == SEARCH && !lower(command).contains(".sug");
+        return isDefinition ? "It records an index definition or a related setting of the Search module" : "It belongs to the " + title + " module";
     }
 
     public static @Nullable KnownModule ofId(String id) {

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.intercept;
 
+import io.clusterjar.engine.protocol.RespWriter;
+import java.nio.charset.StandardCharsets;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
@@ -19,8 +21,10 @@ public final class FailedRequests {
 
     private static final int MAX_ARGS = 64;
     private static final int MAX_WORD_BYTES = 64;
+    private static final int MAX_ERROR_BYTES = 512;
 
     private final Map<ServerProfile, Set<List<String>>> byProfile = new TreeMap<>();
+    private final Set<String> moduleErrors = new LinkedHashSet<>();
 
     /** Adds a request. An argument that cannot be a command, option or parameter name is stored as an empty string. */
     public void add(ServerProfile profile, Args args) {
@@ -60,7 +64,26 @@ public final class FailedRequests {
         return all;
     }
 
+    /** Adds the error reply at {@code start}, which a module's command has written. A very long one is ignored. */
+    public void addModuleError(RespWriter out, int start) {
+        int length = out.length() - start - "-\r\n".length();
+        if (length > 0 && length <= MAX_ERROR_BYTES) {
+            String text = new String(out.buffer(), start + 1, length, StandardCharsets.ISO_8859_1);
+            moduleErrors.remove(text);
+            moduleErrors.add(text);
+            if (moduleErrors.size() > MAX_REQUESTS) {
+                moduleErrors.remove(moduleErrors.iterator().next());
+            }
+        }
+    }
+
+    /** Returns the latest distinct errors of modules' commands as byte strings, oldest first. */
+    public List<String> moduleErrors() {
+        return List.copyOf(moduleErrors);
+    }
+
     public void clear() {
+        moduleErrors.clear();
         byProfile.clear();
     }
 }

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.module;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.KnownModule;
@@ -33,13 +35,13 @@ public final class ModuleSet {
         }
         ModuleSettings settings = config.modules();
         if (!settings.isResolved()) {
-            settings.resolve(settings.ids().stream().map(ModuleSet::require).toList());
+            settings.resolve(settings.ids().stream().map(id -> require(id, settings.ids())).toList());
         }
         return new ModuleSet(
                 settings.resolved().stream().map(ServerModule.class::cast).toList());
     }
 
-    private static ServerModule require(String id) {
+    private static ServerModule require(String id, List<String> requested) {
         ServerModule module = find(id);
         if (module != null) {
             return module;
@@ -48,10 +50,18 @@ public final class ModuleSet {
         if (known == null) {
             throw new IllegalArgumentException("module=" + id + " is unknown");
         }
-        throw new IllegalArgumentException("The " + known.title() + " module is not "
-                + (known.artifact() == null
-                        ? "implemented"
-                        : "on the class path; add the dependency io.clusterjar:" + known.artifact()));
+        if (known.artifact() == null) {
+            throw new IllegalArgumentException("The " + known.title() + " module is not implemented");
+        }
+        List<KnownModule> missing = Stream.of(KnownModule.values())
+                .filter(other -> requested.contains(other.id()) && other.artifact() != null && find(other.id()) == null)
+                .toList();
+        throw new IllegalArgumentException("The "
+                + missing.stream().map(KnownModule::title).collect(Collectors.joining(" and "))
+                + (missing.size() == 1
+                        ? " module is not on the class path; add the dependency "
+                        : " modules are not on the class path; add the dependencies ")
+                + missing.stream().map(other -> "io.clusterjar:" + other.artifact()).collect(Collectors.joining(" and ")));
     }
 
     /** Returns the module with this ID, or null if it is not on the class path. */

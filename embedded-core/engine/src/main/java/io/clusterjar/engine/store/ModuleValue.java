@@ -88,4 +88,9 @@ public abstract non-sealed class ModuleValue extends Value {
     final long redisBytes() {
         return memoryUsage();
     }
+
+    /** Returns true if this auxiliary data has a definition, such as an index, with this name. */
+    public boolean defines(String name) {
+        return false;
+    }
 }

@@ -64,6 +64,11 @@ public final class Definitions extends ModuleValue {
     }
 
     @Override
+    public boolean defines(String name) {
+        return indexes.containsKey(name) || aliases.containsKey(name);
+    }
+
+    @Override
     public ModuleType moduleType() {
         return TYPE;
     }

@@ -1,0 +1,86 @@
+package io.clusterjar.junit5;
+
+import static io.clusterjar.RedisModule.SEARCH;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.frameworks.DataCleanup;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which cleanups keep a Search index, and how a missing one is reported. */
+class MissingIndexTest {
+    private static final String[] CREATE = {"FT.CREATE", "products", "SCHEMA", "name", "TEXT"};
+    private static final String[] SEARCH_ALL = {"FT.SEARCH", "products", "*", "NOCONTENT"};
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepDefinitionsOnAllNodesWhenKeysAreRemoved(boolean fallsBackToReset) {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).modules(SEARCH).startStepped(1)) {
+            ClusterNode master = redis.node(0);
+            master.execute(CREATE);
+            master.execute("FT.ALIASADD", "shop", "products");
+            master.execute("FT.SYNUPDATE", "products", "group", "shoe", "boot");
+            master.execute("FT.DICTADD", "brands", "acme");
+            master.execute("HSET", "old", "name", "boot");
+            master.execute("CONFIG", "SET", "min-replicas-to-write", fallsBackToReset ? "2" : "0");
+
+            DataCleanup.healAndFlush(redis);
+
+            assertThat(redis.nodes()).allSatisfy(node -> assertThat(node.execute("FT.DICTDUMP", "brands")).isEqualTo(List.of("acme")));
+            master.execute("HSET", "new", "name", "boot");
+            redis.await().replicated();
+            assertThat(redis.nodes()).allSatisfy(node -> assertThat(node.execute("FT.SEARCH", "shop", "shoe", "NOCONTENT")).isEqualTo(List.of(1L, "new")));
+        }
+    }
+
+    @Test
+    void shouldKeepAnIndexOnAllShardsWhenKeysAreRemoved() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().replicas(1).modules(SEARCH).startStepped(1)) {
+            cluster.masterOf("old").execute(CREATE);
+            cluster.masterOf("old").execute("HSET", "old", "name", "boot");
+
+            DataCleanup.healAndFlush(cluster);
+
+            assertThat(cluster.node(0).execute(SEARCH_ALL)).isEqualTo(List.of(0L));
+            assertThat(cluster.nodes()).allSatisfy(node -> assertThat(node.execute("FT._LIST")).isEqualTo(List.of("products")));
+        }
+    }
+
+    @Test
+    void shouldReportAnIndexThatAResetHasDroppedUntilItIsCreatedAgain() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().modules(SEARCH).startStepped(1)) {
+            redis.node(0).execute(CREATE);
+            redis.reset();
+
+            assertThatThrownBy(() -> redis.node(0).execute(SEARCH_ALL)).hasMessageContaining("No such index");
+            assertThat(redis.describe()).contains("No master has the index products", "BetweenTests.EMPTY");
+
+            redis.node(0).execute(CREATE);
+            assertThat(redis.describe()).doesNotContain("missing indexes");
+        }
+    }
+
+    @Test
+    void shouldNameTheNewMasterThatLacksAnIndex() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().modules(SEARCH).startStepped(1)) {
+            ClusterNode node = cluster.node(0);
+            node.execute(CREATE);
+            ClusterNode added = cluster.addMaster();
+            cluster.rebalance();
+
+            assertThatThrownBy(() -> node.execute(SEARCH_ALL)).hasMessageContaining("No such index products");
+            assertThat(cluster.describe()).contains("products is missing on " + added.name() + ". ", "Repeat FT.CREATE");
+
+            assertThatThrownBy(() -> node.execute(CREATE)).hasMessageContaining("Index already exists");
+            assertThat(node.execute(SEARCH_ALL)).isEqualTo(List.of(0L));
+        }
+    }
+}
