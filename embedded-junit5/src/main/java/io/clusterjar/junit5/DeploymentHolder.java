@@ -3,8 +3,10 @@ package io.clusterjar.junit5;
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.SavedIndexes;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
@@ -20,6 +22,9 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     private final Runnable unlockPorts;
     /** Whether the deployment may have changed since it started. */
     private boolean dirty;
+
+    /** The indexes from before the first test. Null until then, and if classes share the deployment. */
+    private @Nullable SavedIndexes initialIndexes;
 
     private String currentTest = "";
 
@@ -70,6 +75,9 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
             throw new ExtensionConfigurationException(requester + " is used by " + currentTest + " and by " + test
                     + " concurrently; use lifecycle PER_METHOD for parallel tests");
         }
+        if (initialIndexes == null && !request.isPerRun()) {
+            initialIndexes = new SavedIndexes(deployment);
+        }
         if (dirty && request.lifecycle() != DeploymentLifecycle.PER_CLASS_WITHOUT_RESET) {
             reset();
         }
@@ -80,6 +88,9 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     private void reset() {
         try {
             deployment.reset();
+            if (initialIndexes != null) {
+                initialIndexes.restoreAfterReset();
+            }
         } catch (EngineLimitException e) {
             throw new TestAbortedException(request + ": " + e.getMessage(), e);
         }

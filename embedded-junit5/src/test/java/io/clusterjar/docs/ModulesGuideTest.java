@@ -1,14 +1,14 @@
 package io.clusterjar.docs;
 
-import io.clusterjar.junit5.RedisCluster;
-import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.ClusterNode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
+import io.clusterjar.junit5.RedisCluster;
 import io.clusterjar.junit5.RedisStandalone;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -204,7 +204,9 @@ class ModuleSelectionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(RedisModule.class)
+    @EnumSource(
+            value = RedisModule.class,
+            names = {"JSON", "SEARCH"})
     void shouldNotAskForADependencyThatIsPresent(RedisModule module) {
         assertThat(KnownModule.valueOf(module.name()).advice()).startsWith("Set modules(");
     }

@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.DataCleanup;
+import io.clusterjar.frameworks.SavedIndexes;
 import java.util.List;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
@@ -29,15 +30,22 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
     @Override
     public void beforeTestMethod(TestContext test) {
         BetweenTests cleanup = CleanupSettings.of(test).mode();
-        if (cleanup == BetweenTests.KEEP) {
+        boolean hasDeployment =
+                test.hasApplicationContext() && test.getApplicationContext().containsBean(DeploymentBeans.BASELINE);
+        if (cleanup == BetweenTests.KEEP && !hasDeployment) {
             return;
         }
         ApplicationContext context = test.getApplicationContext();
         RedisDeployment deployment = context.getBean(DeploymentBeans.NAME, RedisDeployment.class);
         CleanupBaseline baseline = context.getBean(DeploymentBeans.BASELINE, CleanupBaseline.class);
+        SavedIndexes indexes = baseline.startupIndexes(deployment); // Also for KEEP: a later class may reset.
+        if (cleanup == BetweenTests.KEEP) {
+            return;
+        }
         boolean unchanged = baseline.isUnchanged(deployment); // If so, the connections are intact.
         if (cleanup == BetweenTests.RESET) {
             deployment.reset();
+            indexes.restoreAfterReset();
         } else {
             DataCleanup.healAndFlush(deployment);
         }

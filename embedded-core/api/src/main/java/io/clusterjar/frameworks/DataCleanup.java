@@ -1,11 +1,5 @@
 package io.clusterjar.frameworks;
 
-import io.clusterjar.internal.deployment.Server;
-import io.clusterjar.internal.launch.ModuleDefinitions;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import io.clusterjar.Await;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
@@ -40,12 +34,12 @@ public final class DataCleanup {
         if (control != null) {
             deployment.atSafepoint(control::onCleanup); // Disconnects the clients of former masters.
         }
-        Map<Server, ModuleDefinitions> definitions = definitions(deployment); // FLUSHALL drops them.
+        SavedIndexes indexes = new SavedIndexes(handle); // FLUSHALL drops them.
         try {
             handle.masters().forEach(master -> master.execute("FLUSHALL"));
-            boolean hasDefinitions = restore(deployment, definitions);
+            indexes.restoreAfterFlush();
             deployment.atSafepoint(launcher::restoreClocks); // The waits have advanced the clock.
-            if (InternalCalls.call(() -> launcher.data().restore(launcher)) || hasDefinitions) {
+            if (InternalCalls.call(() -> launcher.data().restore(launcher))) {
                 handle.await().replicated();
             }
             deployment.atSafepoint(() -> {
@@ -55,36 +49,7 @@ public final class DataCleanup {
             });
         } catch (RedisErrorException e) {
             deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
-            restoreAfterReset(handle, definitions.values());
+            indexes.restoreAfterReset();
         }
-    }
-
-    private static Map<Server, ModuleDefinitions> definitions(Deployment deployment) {
-        Map<Server, ModuleDefinitions> byMaster = new LinkedHashMap<>();
-        deployment.atSafepoint(
-                () -> masters(deployment).forEach(node -> byMaster.put(node, new ModuleDefinitions(node.managedNode()))));
-        byMaster.values().removeIf(ModuleDefinitions::isEmpty);
-        return byMaster;
-    }
-
-    private static boolean restore(Deployment deployment, Map<Server, ModuleDefinitions> byMaster) {
-        deployment.atSafepoint(() ->
-                byMaster.forEach((master, saved) -> saved.restore(deployment.launcher(), master.managedNode())));
-        return !byMaster.isEmpty();
-    }
-
-    /** Gives every master all definitions, because a reset can change the roles. */
-    private static void restoreAfterReset(RedisDeployment handle, Collection<ModuleDefinitions> definitions) {
-        if (definitions.isEmpty()) {
-            return;
-        }
-        Deployment deployment = Handles.deployment(handle);
-        deployment.atSafepoint(() -> masters(deployment)
-                .forEach(master -> definitions.forEach(saved -> saved.restore(deployment.launcher(), master.managedNode()))));
-        handle.await().replicated();
-    }
-
-    private static List<Server> masters(Deployment deployment) {
-        return deployment.nodes().stream().filter(node -> node.isRunning() && node.isMaster()).toList();
     }
 }

@@ -72,15 +72,17 @@ class DeploymentOptionTest {
     @EnumSource(DeploymentMode.class)
     void shouldRequestTheSameModulesWhenTheirSpellingDiffers(DeploymentMode mode) {
         DeploymentDescription none = DeploymentDescription.of(mode);
-        DeploymentDescription both = none.with("modules", "--modules", RedisModule.values());
+        DeploymentDescription both =
+                none.with("modules", "--modules", new RedisModule[] {RedisModule.JSON, RedisModule.SEARCH});
 
         assertThat(none.with("modules", "--modules", List.of("Search, json", "SEARCH")))
                 .isEqualTo(both)
                 .isNotEqualTo(none.with("modules", "--modules", "json"));
         assertThat(none.with("modules", "--modules", "")).isEqualTo(none);
         assertInvalid(
-                both, "The JSON and Search modules are not on the class path; add the dependencies"
- + " io.clusterjar:clusterjar-json and io.clusterjar:clusterjar-search");
+                both,
+                "The JSON and Search modules are not on the class path; add the dependencies"
+                        + " io.clusterjar:clusterjar-json and io.clusterjar:clusterjar-search");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> none.with("modules", "--modules", "json,graph"))
                 .withMessage("--modules=graph is not one of [json, search]");

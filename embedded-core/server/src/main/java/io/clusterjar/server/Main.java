@@ -188,7 +188,8 @@ public final class Main {
         }
         ServerConfReader directives = new ServerConfReader(config, workingDirectory, sentinel);
         directives.selectModules(
-                overrides.get(overrides.size() - 1), skipped -> err.println("Skipped for lack of its module: " + skipped));
+                overrides.get(overrides.size() - 1),
+                skipped -> err.println("Skipped for lack of its module: " + skipped));
         if (file != null) {
             directives.read(file);
         }

@@ -1,18 +1,16 @@
 package io.clusterjar.server;
 
-import io.clusterjar.engine.config.RedisConfParser.Line;
-import io.clusterjar.engine.config.ModuleRules;
-import io.clusterjar.engine.config.Modules;
-import io.clusterjar.engine.config.KnownModule;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.FatalConfigException;
 import io.clusterjar.engine.config.IncludePattern;
 import io.clusterjar.engine.config.IncludeStack;
 import io.clusterjar.engine.config.InvalidConfigException;
+import io.clusterjar.engine.config.KnownModule;
+import io.clusterjar.engine.config.ModuleRules;
+import io.clusterjar.engine.config.Modules;
 import io.clusterjar.engine.config.RedisConfParser;
+import io.clusterjar.engine.config.RedisConfParser.Line;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.runtime.os.ConfigFiles;
@@ -22,8 +20,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a server's configuration files and command line with {@link RedisConfParser}, from the host file system. */
 final class ServerConfReader {
@@ -99,7 +99,9 @@ final class ServerConfReader {
             new ServerConfig().modules().load(ConfigSource.readable(words.get(0)), words.subList(1, words.size()));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    e.getMessage() + ". To skip the file's modules, pass --loadmodule \"\" and name those that you need with --modules", e);
+                    e.getMessage()
+                            + ". To skip the file's modules, pass --loadmodule \"\" and name those that you need with --modules",
+                    e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.clusterjar.server;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -15,6 +14,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -312,7 +312,8 @@ class RedisConfParserTest {
     void shouldSkipTheModulesOfAFileWhenTheCommandLineHasAnEmptyLoadmodule() {
         ConfigSource commandLine = ConfigSource.of(
                 "the command line",
-                ServerCommandLine.parse(List.of("--loadmodule", "", "--loadmodule", "redisearch.so")).options());
+                ServerCommandLine.parse(List.of("--loadmodule", "", "--loadmodule", "redisearch.so"))
+                        .options());
         List<String> skipped = new ArrayList<>();
         ServerConfReader parser = parser();
 
@@ -329,7 +330,9 @@ class RedisConfParserTest {
         assertThat(config.modules().ids()).containsExactly("search");
         assertThat(skipped)
                 .containsExactly(
-                        "redis.conf:1: loadmodule /opt/custom.so", "redis.conf:3: bf-error-rate", "redis.conf:5: +bf.add");
+                        "redis.conf:1: loadmodule /opt/custom.so",
+                        "redis.conf:3: bf-error-rate",
+                        "redis.conf:5: +bf.add");
     }
 
     @Test

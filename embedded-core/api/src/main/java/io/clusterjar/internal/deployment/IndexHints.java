@@ -38,9 +38,9 @@ final class IndexHints {
         }
         String name = Bytes.readable(Bytes.latin1(index));
         if (lacking.size() == masters.size()) {
-            return Optional.of("No master has the index " + name + ". FLUSHALL and a reset between tests drop indexes."
-                    + " Create it before each test or in initialData; with Spring, use BetweenTests.EMPTY, not RESET,"
-                    + " in all classes that share the context");
+            return Optional.of("No master has the index " + name + ". FLUSHALL and reset() drop indexes, and the reset"
+                    + " between tests restores at most those from before the first test. Create it in @BeforeEach or"
+                    + " initialData, or use BetweenTests.EMPTY with Spring");
         }
         return Optional.of("The index " + name + " is missing on "
                 + lacking.stream().map(Server::name).collect(Collectors.joining(", "))

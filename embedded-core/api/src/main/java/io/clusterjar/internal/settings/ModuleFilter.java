@@ -1,18 +1,13 @@
 package io.clusterjar.internal.settings;
 
-import io.clusterjar.engine.config.ModuleRules;
-import io.clusterjar.engine.config.ConfigSource;
 import io.clusterjar.engine.config.KnownModule;
+import io.clusterjar.engine.config.ModuleRules;
 import io.clusterjar.engine.config.Modules;
 import io.clusterjar.engine.config.RedisConfParser.Line;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.module.ModuleSet;
-import io.clusterjar.engine.profile.ConfigFeature;
 import io.clusterjar.internal.settings.ConfigFile.Directive;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the modules of the user's files, and removes the directives and ACL rules of those that are skipped. */
@@ -100,6 +95,10 @@ final class ModuleFilter {
 
     /** Returns a {@code user} line without its rules for skipped modules, and any other line unchanged. */
     Line withoutModuleRules(Line line) {
-        return ModuleRules.removeAbsent(line, config, draft.skipsModules(), rule -> overridden.add(line.source() + ":" + line.number() + ": " + rule + " (" + reason() + ")"));
+        return ModuleRules.removeAbsent(
+                line,
+                config,
+                draft.skipsModules(),
+                rule -> overridden.add(line.source() + ":" + line.number() + ": " + rule + " (" + reason() + ")"));
     }
 }

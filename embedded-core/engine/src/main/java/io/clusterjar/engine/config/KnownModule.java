@@ -100,7 +100,9 @@ public enum KnownModule {
     /** Describes a command in an AOF, which can be the internal form of what a client has sent. */
     public String describeLogged(String command) {
         boolean isDefinition = this == SEARCH && !lower(command).contains(".sug");
-        return isDefinition ? "It records an index definition or a related setting of the Search module" : "It belongs to the " + title + " module";
+        return isDefinition
+                ? "It records an index definition or a related setting of the Search module"
+                : "It belongs to the " + title + " module";
     }
 
     public static @Nullable KnownModule ofId(String id) {

@@ -28,7 +28,11 @@ public final class ModuleRules {
         StringBuilder kept = new StringBuilder();
         Matcher rule = RULE.matcher(line.text());
         while (rule.find()) {
-            if (isAbsent(config, skipsModules, !rule.group(1).isEmpty(), rule.group(2).toLowerCase(Locale.ROOT))) {
+            if (isAbsent(
+                    config,
+                    skipsModules,
+                    !rule.group(1).isEmpty(),
+                    rule.group(2).toLowerCase(Locale.ROOT))) {
                 removed.accept(ConfigSource.readable(rule.group()));
                 rule.appendReplacement(kept, "");
             }

@@ -92,7 +92,9 @@ final class RequestCapture {
         Caller caller = request.caller();
         if (isGenericError(caller.out(), start)) {
             onUnsupported(request.args());
-        } else if (failed != null && env.config().hasModules() && request.args().text(0).contains(".")) {
+        } else if (failed != null
+                && env.config().hasModules()
+                && request.args().text(0).contains(".")) {
             failed.addModuleError(caller.out(), start);
         }
         if (recorder != null && !caller.isNested()) {

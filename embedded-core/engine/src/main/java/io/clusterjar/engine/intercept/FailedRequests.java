@@ -1,9 +1,9 @@
 package io.clusterjar.engine.intercept;
 
-import io.clusterjar.engine.protocol.RespWriter;
-import java.nio.charset.StandardCharsets;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.protocol.RespWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

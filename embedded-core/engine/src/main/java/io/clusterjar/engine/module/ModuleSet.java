@@ -1,7 +1,5 @@
 package io.clusterjar.engine.module;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.config.KnownModule;
@@ -13,6 +11,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The modules of a configuration, and the metadata of their commands. */
@@ -35,7 +35,9 @@ public final class ModuleSet {
         }
         ModuleSettings settings = config.modules();
         if (!settings.isResolved()) {
-            settings.resolve(settings.ids().stream().map(id -> require(id, settings.ids())).toList());
+            settings.resolve(settings.ids().stream()
+                    .map(id -> require(id, settings.ids()))
+                    .toList());
         }
         return new ModuleSet(
                 settings.resolved().stream().map(ServerModule.class::cast).toList());
@@ -61,7 +63,9 @@ public final class ModuleSet {
                 + (missing.size() == 1
                         ? " module is not on the class path; add the dependency "
                         : " modules are not on the class path; add the dependencies ")
-                + missing.stream().map(other -> "io.clusterjar:" + other.artifact()).collect(Collectors.joining(" and ")));
+                + missing.stream()
+                        .map(other -> "io.clusterjar:" + other.artifact())
+                        .collect(Collectors.joining(" and ")));
     }
 
     /** Returns the module with this ID, or null if it is not on the class path. */

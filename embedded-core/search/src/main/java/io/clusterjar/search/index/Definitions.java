@@ -91,9 +91,25 @@ public final class Definitions extends ModuleValue {
 
     @Override
     public void rewriteAof(byte[] key, CommandSink out) {
-        for (List<String> command : commands()) {
+        List<List<String>> commands = commands();
+        for (int i = 0; i < commands.size(); i++) {
+            List<String> command = new ArrayList<>(commands.get(i));
+            boolean endsIndex = i == commands.size() - 1 || skipScanAt(commands.get(i + 1)) < 0;
+            int skipScan = skipScanAt(command);
+            if (endsIndex && skipScan >= 0 && !command.get(skipScan + 1).equalsIgnoreCase(SKIP_SCAN)) {
+                command.remove(skipScan); // One scan applies all additions to the keys that the node already has.
+            }
             out.command(command.stream().map(Bytes::latin1).toArray());
         }
+    }
+
+    /** Returns the position of {@code SKIPINITIALSCAN} in a command that adds to an index, or -1 for another. */
+    private static int skipScanAt(List<String> command) {
+        return switch (command.get(0)) {
+            case ALTER -> 2;
+            case SYNONYM -> 3;
+            default -> -1;
+        };
     }
 
     /** Keeps the definitions of both. An index or alias that both have takes the later definition. */

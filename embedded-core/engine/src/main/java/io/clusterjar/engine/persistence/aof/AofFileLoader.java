@@ -172,7 +172,9 @@ final class AofFileLoader implements AutoCloseable {
         }
         KnownModule module = KnownModule.ofCommand(unknown.text(0));
         if (module != null && module.artifact() != null) {
-            return env.config().modules().isRequested(module.id()) ? "" : ". " + module.describeLogged(unknown.text(0)) + ", which is not loaded. " + module.advice();
+            return env.config().modules().isRequested(module.id())
+                    ? ""
+                    : ". " + module.describeLogged(unknown.text(0)) + ", which is not loaded. " + module.advice();
         }
         Set<ServerProfile> candidates = EnumSet.allOf(ServerProfile.class);
         try {

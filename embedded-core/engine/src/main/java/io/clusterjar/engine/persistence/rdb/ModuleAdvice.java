@@ -9,7 +9,7 @@ public final class ModuleAdvice {
     /** Returns the error for data of a type that no loaded module has. */
     public static CorruptRdbException missingType(String typeName, long offset) {
         KnownModule module = KnownModule.ofRdbType(typeName);
-        String data = "data of the module type " + typeName;
+        String data = (typeName.equals("cj-search") ? "index definitions" : "data") + " of the module type " + typeName;
         if (module == null) {
             return new CorruptRdbException("native modules are not supported: " + data, offset);
         } else if (module.artifact() == null) {
