@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.hyperloglog;
 
+import io.clusterjar.engine.util.MurmurHash;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;

@@ -1,16 +1,14 @@
-package io.clusterjar.engine.command.hyperloglog;
-
-import io.clusterjar.engine.util.Bytes;
+package io.clusterjar.engine.util;
 
 /** MurmurHash64A with Redis' HyperLogLog seed. Any other hash would produce incompatible registers. */
-final class MurmurHash {
+public final class MurmurHash {
     private static final long MULTIPLIER = 0xc6a4a7935bd1e995L;
     private static final long SEED = 0xadc83b19L;
     private static final int SHIFT = 47;
 
     private MurmurHash() {}
 
-    static long of(byte[] bytes, int offset, int length) {
+    public static long of(byte[] bytes, int offset, int length) {
         long hash = SEED ^ length * MULTIPLIER;
         int at = offset;
         int end = offset + (length & -Long.BYTES);
