@@ -2,6 +2,7 @@ package io.clusterjar.engine.config;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /** The definition of a module's parameter. It is immutable; {@link ModuleSettings} holds the values. */
 public final class ModuleParameter {
@@ -18,16 +19,29 @@ public final class ModuleParameter {
     private final long min;
     private final long max;
     private final List<String> choices;
+    private final UnaryOperator<String> normalizer;
     private final boolean immutable;
     private final boolean fixed;
 
     private ModuleParameter(String name, Kind kind, String defaultValue, long min, long max, List<String> choices) {
+        this(name, kind, defaultValue, min, max, choices, UnaryOperator.identity());
+    }
+
+    private ModuleParameter(
+            String name,
+            Kind kind,
+            String defaultValue,
+            long min,
+            long max,
+            List<String> choices,
+            UnaryOperator<String> normalizer) {
         this.name = name;
         this.kind = kind;
         this.defaultValue = defaultValue;
         this.min = min;
         this.max = max;
         this.choices = choices;
+        this.normalizer = normalizer;
         immutable = false;
         fixed = false;
     }
@@ -39,6 +53,7 @@ public final class ModuleParameter {
         min = other.min;
         max = other.max;
         choices = other.choices;
+        normalizer = other.normalizer;
         this.immutable = immutable;
         this.fixed = fixed;
     }
@@ -58,6 +73,15 @@ public final class ModuleParameter {
 
     public static ModuleParameter text(String name, String defaultValue) {
         return new ModuleParameter(name, Kind.TEXT, defaultValue, 0, 0, List.of());
+    }
+
+    /**
+     * Defines a parameter with its own syntax or error texts.
+     *
+     * @param normalizer returns a value as {@code CONFIG GET} shows it, or throws {@link InvalidConfigException}
+     */
+    public static ModuleParameter text(String name, String defaultValue, UnaryOperator<String> normalizer) {
+        return new ModuleParameter(name, Kind.TEXT, defaultValue, 0, 0, List.of(), normalizer);
     }
 
     /** Returns a copy that {@code CONFIG SET} cannot change. */
@@ -95,7 +119,7 @@ public final class ModuleParameter {
                     case FLAG -> choose(value, "argument must be 'yes' or 'no'");
                     case CHOICE ->
                         choose(value, "argument(s) must be one of the following: " + String.join(", ", choices));
-                    case TEXT -> value;
+                    case TEXT -> normalizer.apply(value);
                 };
         if (fixed && !normal.equals(defaultValue)) {
             throw new InvalidConfigException("only the default value '" + defaultValue + "' is supported");

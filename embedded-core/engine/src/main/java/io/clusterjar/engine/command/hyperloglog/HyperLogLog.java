@@ -1,12 +1,12 @@
 package io.clusterjar.engine.command.hyperloglog;
 
-import io.clusterjar.engine.util.MurmurHash;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.MurmurHash;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +23,7 @@ final class HyperLogLog {
     static final int HEADER_BYTES = 16;
     static final int REGISTERS = 1 << 14;
 
+    private static final long HASH_SEED = 0xadc83b19L;
     private static final int INDEX_BITS = 14;
     private static final int ENCODING_AT = 4;
     private static final int CARDINALITY_AT = 8;
@@ -108,7 +109,7 @@ final class HyperLogLog {
 
     /** Adds an element. Returns true if a register changed. */
     boolean add(Call call, byte[] source, int offset, int length) {
-        long hash = MurmurHash.of(source, offset, length);
+        long hash = MurmurHash.hash64(source, offset, length, HASH_SEED);
         int index = (int) hash & REGISTERS - 1;
         long rest = hash >>> INDEX_BITS | 1L << Long.SIZE - INDEX_BITS;
         return raise(call, index, Long.numberOfTrailingZeros(rest) + 1);
