@@ -84,7 +84,7 @@ class ModuleTypeContractTest {
         assertThatThrownBy(start)
                 .isInstanceOf(StartFailedException.class)
                 .hasMessageContainingAll(
-                        sample.type().name(), "io.clusterjar:clusterjar-" + id, "RedisModule." + sample.module());
+                        sample.type().name(), "Set modules(RedisModule." + sample.module(), "--modules " + id);
     }
 
     @EachKeyType
