@@ -27,6 +27,7 @@
     <module>bloom</module>
     <module>timeseries</module>
     <module>vectorset</module>
+    <module>modules</module>
     <module>edge</module>
     <module>control</module>
     <module>cli</module>

@@ -27,12 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-json</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-search</artifactId>
+      <artifactId>clusterjar-modules</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

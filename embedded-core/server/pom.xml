@@ -28,13 +28,7 @@
     <!-- Only for lib/. A project that depends on the server chooses its own modules. -->
     <dependency>
       <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-json</artifactId>
-      <scope>runtime</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-search</artifactId>
+      <artifactId>clusterjar-modules</artifactId>
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>

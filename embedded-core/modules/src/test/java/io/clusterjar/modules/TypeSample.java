@@ -1,4 +1,4 @@
-package io.clusterjar.search.contract;
+package io.clusterjar.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

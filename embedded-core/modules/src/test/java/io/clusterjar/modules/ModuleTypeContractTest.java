@@ -1,4 +1,4 @@
-package io.clusterjar.search.contract;
+package io.clusterjar.modules;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,12 +45,12 @@ class ModuleTypeContractTest {
 
     @Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
-    @MethodSource("io.clusterjar.search.contract.TypeSample#all")
+    @MethodSource("io.clusterjar.modules.TypeSample#all")
     private @interface EachType {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
-    @MethodSource("io.clusterjar.search.contract.TypeSample#ofKeys")
+    @MethodSource("io.clusterjar.modules.TypeSample#ofKeys")
     private @interface EachKeyType {}
 
     private static EmbeddedRedisBuilder redis(TypeSample sample) {
