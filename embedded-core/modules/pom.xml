@@ -16,6 +16,9 @@
 
   <properties>
     <module.name>io.clusterjar.modules</module.name>
+    <!-- There is no public API, so the Javadoc jar contains the architecture page instead. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <internal-docs.phase>package</internal-docs.phase>
   </properties>
 
   <dependencies>

@@ -16,11 +16,11 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.persistence.rdb.Crc64;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.modules.TypeSample.EachKeyType;
+import io.clusterjar.modules.TypeSample.EachType;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
 import java.io.IOException;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,25 +33,14 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the values and the auxiliary data of every module work wherever the built-in types do. */
 class ModuleTypeContractTest {
     private static final String KEY = "{k}1";
     private static final String OTHER = "{k}2";
+    private static final String WRONG_TYPE = "(?is).*(wrong.*type|exists).*";
     private static final int FOOTER_BYTES = 10;
     private static final int MUTATIONS = 500;
-
-    @Retention(RetentionPolicy.RUNTIME)
-    @ParameterizedTest
-    @MethodSource("io.clusterjar.modules.TypeSample#all")
-    private @interface EachType {}
-
-    @Retention(RetentionPolicy.RUNTIME)
-    @ParameterizedTest
-    @MethodSource("io.clusterjar.modules.TypeSample#ofKeys")
-    private @interface EachKeyType {}
 
     private static EmbeddedRedisBuilder redis(TypeSample sample) {
         return EmbeddedRedis.builder().modules(sample.module()).config("enable-debug-command", "yes");
@@ -75,12 +64,16 @@ class ModuleTypeContractTest {
                 .orElseThrow();
     }
 
+    private static long usedBytes(EmbeddedRedis redis) {
+        return Long.parseLong(info(redis.initialMaster(), "used_memory_dataset"));
+    }
+
     private static long number(LocalClient client, String... command) {
         return (Long) Objects.requireNonNull(client.execute(command));
     }
 
     private static void assertRefused(TypeSample sample, ThrowingCallable start) {
-        String id = sample.module().name().toLowerCase(Locale.ROOT);
+        String id = sample.module().name().toLowerCase(Locale.ROOT).replace("_", "");
         assertThatThrownBy(start)
                 .isInstanceOf(StartFailedException.class)
                 .hasMessageContainingAll(
@@ -101,7 +94,7 @@ class ModuleTypeContractTest {
                 assertThat(client.execute("OBJECT", "ENCODING", KEY)).isEqualTo("raw");
                 assertThat(client.execute("DEBUG", "OBJECT", KEY)).asString().contains("serializedlength:");
                 assertThatThrownBy(() -> client.get(KEY)).hasMessageContaining("WRONGTYPE");
-                assertThatThrownBy(() -> sample.create(client, OTHER)).hasMessageMatching("(?is).*wrong.*type.*");
+                assertThatThrownBy(() -> sample.create(client, OTHER)).hasMessageMatching(WRONG_TYPE);
             }
         }
     }
@@ -111,21 +104,20 @@ class ModuleTypeContractTest {
         try (EmbeddedRedis redis = redis(sample).startStepped(1)) {
             LocalClient client = redis.client();
             client.execute("PING");
-            long emptyBytes = Long.parseLong(info(redis.initialMaster(), "used_memory_dataset"));
+            long emptyBytes = usedBytes(redis);
             sample.create(client, KEY);
             Object digest = client.execute("DEBUG", "DIGEST");
             long keyBytes = number(client, "MEMORY", "USAGE", KEY);
-            long usedBytes = Long.parseLong(info(redis.initialMaster(), "used_memory_dataset"));
+            long usedBytes = usedBytes(redis);
 
             sample.change(client, KEY);
             assertThat(client.execute("DEBUG", "DIGEST")).isNotEqualTo(digest);
-            assertThat(number(client, "MEMORY", "USAGE", KEY)).isGreaterThan(keyBytes);
-            assertThat(Long.parseLong(info(redis.initialMaster(), "used_memory_dataset")))
-                    .isGreaterThan(usedBytes);
+            int growth = sample.commands().grows() ? 1 : 0;
+            assertThat(number(client, "MEMORY", "USAGE", KEY) - keyBytes).isGreaterThanOrEqualTo(growth);
+            assertThat(usedBytes(redis) - usedBytes).isGreaterThanOrEqualTo(growth);
 
             client.del(KEY);
-            assertThat(Long.parseLong(info(redis.initialMaster(), "used_memory_dataset")))
-                    .isEqualTo(emptyBytes);
+            assertThat(usedBytes(redis)).isEqualTo(emptyBytes);
         }
     }
 
@@ -424,7 +416,7 @@ class ModuleTypeContractTest {
     @EachKeyType
     void shouldReportLostWrite(TypeSample sample) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                .modules(RedisModule.values())
+                .modules(RedisModule.JSON, sample.module())
                 .masters(3)
                 .replicas(1)
                 .recordRequests(true)

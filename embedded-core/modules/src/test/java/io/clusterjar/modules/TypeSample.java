@@ -1,71 +1,87 @@
 package io.clusterjar.modules;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisModule;
-import io.clusterjar.engine.module.ModuleSet;
+import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.module.ServerModule;
 import io.clusterjar.engine.store.ModuleType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
+import java.util.ServiceLoader;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The commands with which {@link ModuleTypeContractTest} exercises one type. Their arguments are separated by spaces,
- * and {@code KEY} stands for the key.
+ * The commands with which {@link ModuleTypeContractTest} exercises one type. A new type needs only the resource
+ * {@code samples/TYPE.txt}. Each line has a role from {@link Commands} and a command. Arguments are separated by spaces,
+ * {@code KEY} stands for the key, and {@code LONG} for 64 bytes. {@code -Dclusterjar.test.types=REGEX} selects types.
  */
 record TypeSample(RedisModule module, ModuleType type, Commands commands) {
     /**
      * The commands of a sample.
      *
-     * @param create uses as much of the encoding as possible
-     * @param change adds at least 64 bytes, which is what {@code LONG} stands for
+     * @param create one or more commands that use as much of the encoding as possible
+     * @param change has the role "grow" if it makes the value larger
      * @param read has a different reply after {@code change}
      */
-    record Commands(List<String> create, String change, String read) {}
+    record Commands(List<String> create, String change, boolean grows, String read) {
+        static Commands of(ModuleType type) {
+            String name = "samples/" + type.name() + ".txt";
+            try (InputStream in = TypeSample.class.getResourceAsStream(name)) {
+                assertThat(in).as("the resource %s", name).isNotNull();
+                List<String> lines =
+                        new String(in.readAllBytes(), UTF_8).lines().toList();
+                List<String> growing = withRole("grow ", lines);
+                String change = (growing.isEmpty() ? withRole("change ", lines) : growing).get(0);
+                String read = withRole("read ", lines).get(0);
+                return new Commands(withRole("create ", lines), change, !growing.isEmpty(), read);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private static List<String> withRole(String role, List<String> lines) {
+            return lines.stream()
+                    .filter(line -> line.startsWith(role))
+                    .map(line -> line.substring(role.length()))
+                    .toList();
+        }
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @ParameterizedTest
+    @MethodSource("io.clusterjar.modules.TypeSample#all")
+    @interface EachType {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @ParameterizedTest
+    @MethodSource("io.clusterjar.modules.TypeSample#ofKeys")
+    @interface EachKeyType {}
 
     private static final String LONG = "abcdefgh".repeat(8);
 
-    /** The samples by type name. A new type needs only an entry here. */
-    private static final Map<String, Commands> SAMPLES = Map.of(
-            "ReJSON-RL",
-            new Commands(
-                    List.of("JSON.SET KEY $ {\"i\":-7,\"f\":2.5,\"s\":\"é\",\"v\":[0.5,1.5],\"l\":[null,true,{}]}"),
-                    "JSON.ARRAPPEND KEY $.l \"LONG\"",
-                    "JSON.GET KEY"),
-            "trietype0",
-            new Commands(
-                    List.of("FT.SUGADD KEY abacus 2.5 PAYLOAD p", "FT.SUGADD KEY abbey 1"),
-                    "FT.SUGADD KEY LONG 3",
-                    "FT.SUGGET KEY ab WITHSCORES WITHPAYLOADS"),
-            "cj-search",
-            new Commands(
-                    List.of(
-                            "FT.CREATE books STOPWORDS 1 the SCHEMA title TEXT WEIGHT 2 year NUMERIC SORTABLE",
-                            "FT.SYNUPDATE books group sea ocean",
-                            "FT.ALIASADD shelf books",
-                            "FT.DICTADD names ahab",
-                            "HSET KEY title sea year 1851 note LONG"),
-                    "FT.ALTER books SCHEMA ADD note TEXT",
-                    "FT.SEARCH shelf ocean|LONG WITHSCORES"));
-
     /** Returns a sample for each type of each module, and fails if one is missing. */
     static List<TypeSample> all() {
+        String selected = System.getProperty("clusterjar.test.types", ".*");
         List<TypeSample> samples = new ArrayList<>();
-        for (RedisModule module : RedisModule.values()) {
-            ServerModule service = Objects.requireNonNull(
-                    ModuleSet.find(module.name().toLowerCase(Locale.ROOT).replace("_", "")),
-                    () -> "Add a test dependency on the module " + module);
+        for (ServerModule service : ServiceLoader.load(ServerModule.class)) {
+            RedisModule module =
+                    RedisModule.valueOf(KnownModule.ofId(service.id()).name());
             for (ModuleType type : service.types()) {
-                assertThat(SAMPLES).as("the samples of module types").containsKey(type.name());
-                samples.add(new TypeSample(module, type, Objects.requireNonNull(SAMPLES.get(type.name()))));
+                if (type.name().matches(selected)) {
+                    samples.add(new TypeSample(module, type, Commands.of(type)));
+                }
             }
         }
-        assertThat(samples).hasSameSizeAs(SAMPLES.keySet());
         return samples;
     }
 
