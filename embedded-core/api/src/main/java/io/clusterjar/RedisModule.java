@@ -28,6 +28,14 @@ public enum RedisModule {
     BLOOM,
     /** The {@code TS.*} commands, from the artifact {@code io.clusterjar:clusterjar-timeseries}. */
     TIMESERIES,
-    /** Vector sets, such as {@code VADD} and {@code VSIM}, from the artifact {@code io.clusterjar:clusterjar-vectorset}. */
-    VECTOR_SET
+    /**
+     * Vector sets, such as {@code VADD} and {@code VSIM}, from the artifact {@code io.clusterjar:clusterjar-vectorset}.
+     * Properties and flags name it {@code vectorset}.
+     */
+    VECTOR_SET,
+    /**
+     * All of the above, which is what the {@code redis:8} image has. The artifact
+     * {@code io.clusterjar:clusterjar-modules} depends on them.
+     */
+    ALL
 }

@@ -47,11 +47,11 @@ class ModuleSelectionTest {
     }
 
     @Test
-    void shouldHaveAConstantForEachImplementedModule() {
-        assertThat(Stream.of(KnownModule.values()).filter(module -> module.artifact() != null))
-                .extracting(KnownModule::name)
+    void shouldHaveAConstantForEachModule() {
+        assertThat(Stream.of(RedisModule.values()).filter(module -> module != RedisModule.ALL))
+                .extracting(RedisModule::name)
                 .containsExactlyElementsOf(
-                        Stream.of(RedisModule.values()).map(RedisModule::name).toList());
+                        Stream.of(KnownModule.values()).map(KnownModule::name).toList());
     }
 
     @Test
@@ -130,7 +130,7 @@ class ModuleSelectionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            loadmodule redisbloom.so        | the Bloom module is not implemented. To start without
+            loadmodule redisgears.so        | native modules cannot be loaded. To start without
             loadmodule rejson.so DEPTH 3    | the argument DEPTH is not supported
             search-timeout soon             | couldn't be parsed into an integer
             search-timeot 1                 | did you mean search-timeout?
@@ -204,10 +204,8 @@ class ModuleSelectionTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = RedisModule.class,
-            names = {"JSON", "SEARCH"})
-    void shouldNotAskForADependencyThatIsPresent(RedisModule module) {
-        assertThat(KnownModule.valueOf(module.name()).advice()).startsWith("Set modules(");
+    @EnumSource(KnownModule.class)
+    void shouldNotAskForADependencyThatIsPresent(KnownModule module) {
+        assertThat(module.advice()).startsWith("Set modules(");
     }
 }

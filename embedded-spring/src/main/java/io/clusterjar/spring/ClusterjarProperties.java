@@ -19,7 +19,7 @@ import org.springframework.util.StringUtils;
  *
  * @param enabled whether to start Redis
  * @param version the server version, such as {@code valkey-9.1}, or null for the default
- * @param modules the modules of every node, such as {@code json} and {@code search}
+ * @param modules the modules of every node, such as {@code json} and {@code search}, or {@code all}
  * @param masters the number of cluster masters, or null for standalone
  * @param replicas the number of replicas per master
  * @param port the first of consecutive ports, or null for free ports

@@ -3,6 +3,7 @@ package io.clusterjar.frameworks;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.engine.config.KnownModule;
 import io.clusterjar.engine.port.time.Durations;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -44,7 +45,8 @@ public interface OptionType<T> {
         List<RedisModule> modules = strings(raw).stream()
                 .flatMap(names -> Arrays.stream(names.split(",", -1)))
                 .filter(name -> !name.isBlank())
-                .map(name -> module(label, name.strip()))
+                .flatMap(name -> KnownModule.select(label, name.strip()).stream())
+                .map(module -> RedisModule.valueOf(module.name()))
                 .distinct()
                 .sorted()
                 .toList();
@@ -85,16 +87,6 @@ public interface OptionType<T> {
             case "false", "no", "off" -> false;
             default -> throw new IllegalArgumentException(label + "=" + text + " is neither true nor false");
         };
-    }
-
-    private static RedisModule module(String label, String name) {
-        for (RedisModule module : RedisModule.values()) {
-            if (module.name().equalsIgnoreCase(name)) {
-                return module;
-            }
-        }
-        throw new IllegalArgumentException(label + "=" + name + " is not one of "
-                + Arrays.toString(RedisModule.values()).toLowerCase(Locale.ROOT));
     }
 
     private static List<?> list(Object raw) {

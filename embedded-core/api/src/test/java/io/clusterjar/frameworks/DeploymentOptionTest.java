@@ -85,7 +85,22 @@ class DeploymentOptionTest {
                         + " io.clusterjar:clusterjar-json and io.clusterjar:clusterjar-search");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> none.with("modules", "--modules", "json,graph"))
-                .withMessage("--modules=graph is not one of [json, search]");
+                .withMessage("--modules=graph is not one of [json, search, bloom, timeseries, vectorset, all]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(DeploymentMode.class)
+    void shouldRequestEachModuleWhenAllAreRequested(DeploymentMode mode) {
+        DeploymentDescription none = DeploymentDescription.of(mode);
+        DeploymentDescription all = none.with("modules", "--modules", new RedisModule[] {RedisModule.ALL});
+
+        assertThat(all)
+                .isEqualTo(none.with("modules", "--modules", "all,vector_set"))
+                .isEqualTo(none.with("modules", "--modules", "vectorset,timeseries,bloom,search,json"));
+        assertInvalid(
+                all,
+                "The modules [json, search, bloom, timeseries, vectorset] are not on the class path; add the"
+                        + " dependency io.clusterjar:clusterjar-modules");
     }
 
     private static void assertInvalid(DeploymentDescription description, String message) {

@@ -48,7 +48,7 @@ public final class Main {
             Server version (redis-7.2 by default, redis-7.4, redis-8.8, valkey-8.1 or valkey-9.1):
                    java -jar clusterjar-server.jar /etc/valkey.conf --server-version valkey-9.1
 
-            Modules (json and search; a loadmodule directive also selects them):
+            Modules (json, search, bloom, timeseries, vectorset or all; loadmodule also selects them):
                    java -jar clusterjar-server.jar --modules json,search
                    java -jar clusterjar-server.jar redis.conf --loadmodule "" --modules json (skip the file's modules)
 

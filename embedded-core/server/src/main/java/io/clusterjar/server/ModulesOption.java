@@ -32,16 +32,9 @@ record ModulesOption(List<String> ids, List<String> otherArgs) {
     }
 
     private static List<String> find(String names) {
-        List<String> known = Stream.of(KnownModule.values())
-                .filter(module -> module.artifact() != null)
-                .map(KnownModule::id)
-                .toList();
         return Stream.of(names.split(",", -1))
-                .map(name -> known.stream()
-                        .filter(name.strip()::equalsIgnoreCase)
-                        .findFirst()
-                        .orElseThrow(
-                                () -> new IllegalArgumentException(OPTION + "=" + name + " is not one of " + known)))
+                .flatMap(name -> KnownModule.select(OPTION, name).stream())
+                .map(KnownModule::id)
                 .toList();
     }
 }

@@ -17,8 +17,9 @@ public final class LoadedModules {
     }
 
     public List<RedisModule> constants() {
-        return Stream.of(RedisModule.values())
-                .filter(module -> has(module.name()))
+        return Stream.of(KnownModule.values())
+                .filter(module -> has(module.id()))
+                .map(module -> RedisModule.valueOf(module.name()))
                 .toList();
     }
 
@@ -46,8 +47,7 @@ public final class LoadedModules {
     }
 
     static String notLoaded(String subject, KnownModule module) {
-        return subject + " belongs to the " + module.title() + " module, which is not "
-                + (module.artifact() == null ? "implemented" : "loaded. " + module.advice());
+        return subject + " belongs to the " + module.title() + " module, which is not loaded. " + module.advice();
     }
 
     public boolean hasParameter(String name) {

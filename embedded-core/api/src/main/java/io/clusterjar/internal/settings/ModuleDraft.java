@@ -19,18 +19,17 @@ import java.util.Set;
 final class ModuleDraft {
     private static final String LOAD_MODULE = "loadmodule";
 
-    private final Set<RedisModule> modules = EnumSet.noneOf(RedisModule.class);
+    private final Set<KnownModule> modules = EnumSet.noneOf(KnownModule.class);
     private final List<String> paths = new ArrayList<>();
     private final Map<String, String> parameters = new LinkedHashMap<>();
 
-    /** Returns true for {@code loadmodule} and for the parameters of the implemented modules. */
+    /** Returns true for {@code loadmodule} and for the parameters of the known modules. */
     static boolean handles(String name) {
-        KnownModule owner = KnownModule.ofParameter(name);
-        return owner != null ? owner.artifact() != null : name.equalsIgnoreCase(LOAD_MODULE);
+        return KnownModule.ofParameter(name) != null || name.equalsIgnoreCase(LOAD_MODULE);
     }
 
     void add(RedisModule module) {
-        modules.add(module);
+        modules.addAll(KnownModule.select("modules", module.name()));
     }
 
     /** Adds a setting that this class {@link #handles}. */
@@ -48,7 +47,7 @@ final class ModuleDraft {
     }
 
     void request(ServerConfig config) {
-        modules.forEach(module -> config.modules().request(module.name()));
+        modules.forEach(module -> config.modules().request(module.id()));
         paths.forEach(path -> config.set(LOAD_MODULE, path));
     }
 

@@ -75,8 +75,7 @@ final class ModuleFilter {
         }
         throw refusal(
                 directive,
-                name + " is a parameter of a module that is not loaded"
-                        + (owner == null || owner.artifact() == null ? "" : ". " + owner.advice()));
+                name + " is a parameter of a module that is not loaded" + (owner == null ? "" : ". " + owner.advice()));
     }
 
     private static RuntimeException refusal(Directive directive, @Nullable String problem) {

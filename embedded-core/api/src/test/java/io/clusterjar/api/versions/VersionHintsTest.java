@@ -41,7 +41,7 @@ class VersionHintsTest {
             REDIS_7_2  | EVAL redis.call('SET','k','v','IFNE','x') 0 | The option IFNE of SET
             REDIS_8_8  | JSON.SET k $ 1         | JSON.SET belongs to the JSON module, which is not loaded. Add the dependency io.clusterjar:clusterjar-json and set modules(RedisModule.JSON)
             REDIS_7_2  | CONFIG SET search-timeout 1 | The parameter search-timeout belongs to the Search module, which is not loaded
-            REDIS_8_8  | VADD k                 | VADD belongs to the vector set module, which is not implemented
+            REDIS_8_8  | VADD k                 | VADD belongs to the vector set module, which is not loaded. Add the dependency io.clusterjar:clusterjar-vectorset and set modules(RedisModule.VECTOR_SET)
             """)
     void shouldExplainWhenTheVersionLacksPartOfARequest(ServerVersion version, String request, String hint) {
         try (EmbeddedRedis redis = start(version)) {

@@ -63,7 +63,8 @@ public abstract class CommonOptions {
             names = "--modules",
             paramLabel = "NAMES",
             order = 21,
-            description = "Load these comma-separated modules on every node: json, search (default: none).")
+            description = "Load these comma-separated modules on every node: json, search, bloom, timeseries,"
+                    + " vectorset or all (default: none).")
     private List<String> modules = new ArrayList<>();
 
     @Option(

@@ -64,7 +64,6 @@ public final class ConfigNames {
         if (module == null) {
             return "it is a module's parameter, and native modules cannot be loaded";
         }
-        return "it is a parameter of the " + module.title() + " module, which is not "
-                + (module.artifact() == null ? "implemented" : "loaded");
+        return "it is a parameter of the " + module.title() + " module, which is not loaded";
     }
 }

@@ -2,6 +2,7 @@ package io.clusterjar.engine.config;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * to name a module that is not loaded, or not even on the class path.
  */
 public enum KnownModule {
-    JSON("json", "JSON", true, "rejson redisjson", "json.", "json-", "json", "ReJSON-RL"),
+    JSON("json", "JSON", "JsonModule", "rejson redisjson", "json.", "json-", "json", "ReJSON-RL"),
     SEARCH(
             "search",
             "Search",
-            true,
+            "SearchModule",
             "redisearch redisearch-oss",
             "ft. _ft.",
             "search-",
@@ -22,18 +23,19 @@ public enum KnownModule {
     BLOOM(
             "bloom",
             "Bloom",
-            true,
+            "BloomModule",
             "redisbloom rebloom",
             "bf. cf. cms. topk. tdigest.",
             "bf- cf-",
             "bloom cuckoo cms topk tdigest",
             "MBbloom-- MBbloomCF CMSk-TYPE TopK-TYPE TDIS-TYPE"),
-    TIMESERIES("timeseries", "TimeSeries", true, "redistimeseries", "ts.", "ts-", "timeseries", "TSDB-TYPE"),
+    TIMESERIES(
+            "timeseries", "TimeSeries", "TimeSeriesModule", "redistimeseries", "ts.", "ts-", "timeseries", "TSDB-TYPE"),
     /** Built into Redis 8, so it has no file. */
     VECTOR_SET(
             "vectorset",
             "vector set",
-            true,
+            "VectorSetModule",
             "",
             "vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim",
             "",
@@ -42,7 +44,7 @@ public enum KnownModule {
 
     private final String id;
     private final String title;
-    private final boolean implemented;
+    private final String service;
     private final String files;
     private final String commands;
     private final String parameters;
@@ -53,7 +55,7 @@ public enum KnownModule {
     KnownModule(
             String id,
             String title,
-            boolean implemented,
+            String service,
             String files,
             String commands,
             String parameters,
@@ -61,7 +63,7 @@ public enum KnownModule {
             String rdbTypes) {
         this.id = id;
         this.title = title;
-        this.implemented = implemented;
+        this.service = service;
         this.files = files;
         this.commands = commands;
         this.parameters = parameters;
@@ -79,12 +81,22 @@ public enum KnownModule {
         return title;
     }
 
-    /** Returns the Maven artifact that implements the module, or null if there is none. */
-    public @Nullable String artifact() {
-        return implemented ? "clusterjar-" + id : null;
+    /** Returns the Maven artifact that implements the module. */
+    public String artifact() {
+        return "clusterjar-" + id;
     }
 
-    /** Returns a sentence that tells how to load the module, which must have an {@link #artifact}. */
+    /** Returns true if Redis 8 loads the module from a file. The others are built into it. */
+    boolean hasFile() {
+        return !files.isEmpty();
+    }
+
+    /** Returns the names of the parameters for a message, such as {@code ts-*}. */
+    String parameterPatterns() {
+        return parameters.replace(" ", "* and ") + "*";
+    }
+
+    /** Returns a sentence that tells how to load the module. */
     public String advice() {
         return (isOnClassPath() ? "Set" : "Add the dependency io.clusterjar:" + artifact() + " and set")
                 + " modules(RedisModule." + name() + ") on a builder, modules = RedisModule." + name()
@@ -93,7 +105,6 @@ public enum KnownModule {
 
     /** Looks for the module's service class, such as {@code io.clusterjar.json.JsonModule}, without loading it. */
     private boolean isOnClassPath() {
-        String service = id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1) + "Module";
         return KnownModule.class.getClassLoader().getResource("io/clusterjar/" + id + "/" + service + ".class") != null;
     }
 
@@ -103,6 +114,25 @@ public enum KnownModule {
         return isDefinition
                 ? "It records an index definition or a related setting of the Search module"
                 : "It belongs to the " + title + " module";
+    }
+
+    /**
+     * Returns the modules that a name in a flag or property selects: an ID, the name of a constant, or {@code all}.
+     *
+     * @param label the setting as the user typed it
+     * @throws IllegalArgumentException if the name is unknown
+     */
+    public static List<KnownModule> select(String label, String name) {
+        String id = name.strip().replace("_", "").replace("-", "");
+        KnownModule module = ofId(id);
+        if (module != null) {
+            return List.of(module);
+        } else if (id.equalsIgnoreCase("all")) {
+            return List.of(values());
+        }
+        throw new IllegalArgumentException(label + "=" + name + " is not one of "
+                + Stream.concat(Stream.of(values()).map(KnownModule::id), Stream.of("all"))
+                        .toList());
     }
 
     public static @Nullable KnownModule ofId(String id) {

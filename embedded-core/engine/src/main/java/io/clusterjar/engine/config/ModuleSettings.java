@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,22 +42,26 @@ public final class ModuleSettings {
 
     /**
      * Applies a {@code loadmodule} directive. The file name selects the module; the file itself is never opened.
+     * A configuration that loads all four files is that of Redis 8, so it also gets the built-in vector sets.
      *
-     * @throws IllegalArgumentException if the module is not implemented, or there are arguments
+     * @throws IllegalArgumentException if the module is unknown, or there are arguments
      */
     public void load(String path, List<String> arguments) {
         KnownModule module = KnownModule.ofFile(path);
-        if (module == null || module.artifact() == null) {
-            throw new IllegalArgumentException("loadmodule " + path + " is not supported: "
-                    + (module == null
-                            ? "native modules cannot be loaded"
-                            : "the " + module.title() + " module is not implemented"));
+        if (module == null) {
+            throw new IllegalArgumentException(
+                    "loadmodule " + path + " is not supported: native modules cannot be loaded");
         }
         if (!arguments.isEmpty()) {
             throw new IllegalArgumentException("loadmodule " + path + ": the argument " + arguments.get(0)
-                    + " is not supported; set the module's " + module.id() + "-* parameters instead");
+                    + " is not supported; set the module's " + module.parameterPatterns() + " parameters instead");
         }
         paths.put(module.id(), path);
+        if (Stream.of(KnownModule.values())
+                .filter(KnownModule::hasFile)
+                .noneMatch(known -> paths.getOrDefault(known.id(), "").isEmpty())) {
+            request(KnownModule.VECTOR_SET.id());
+        }
     }
 
     /** Returns the IDs of the requested modules, in the order of the requests. */

@@ -193,7 +193,7 @@ public final class RedisConfParser {
     /** Lets a module's parameter precede the {@code loadmodule} line. */
     private void requestOwner(String parameter) {
         KnownModule owner = KnownModule.ofParameter(parameter);
-        if (owner == null || owner.artifact() == null) {
+        if (owner == null) {
             return;
         }
         for (Line line : knownLines) {

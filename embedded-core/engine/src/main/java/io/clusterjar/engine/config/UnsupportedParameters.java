@@ -116,7 +116,7 @@ final class UnsupportedParameters {
                 ConfigKey.MIN_STRING_SIZE_AVOID_COPY_REPLY,
                 ConfigKey.MIN_STRING_SIZE_AVOID_COPY_REPLY_THREADED);
         ignore("diagnostics for the developers of Valkey", ConfigKey.DEBUG_CONTEXT, ConfigKey.ENABLE_DEBUG_ASSERT);
-        ignore("vector sets are not supported", ConfigKey.VSET_FORCE_SINGLE_THREADED_EXECUTION);
+        ignore("vector set commands always run on the event loop", ConfigKey.VSET_FORCE_SINGLE_THREADED_EXECUTION);
         ignore("a packet always gossips about a tenth of the nodes", ConfigKey.CLUSTER_MESSAGE_GOSSIP_PERC);
         ignore(
                 "the target of a slot migration applies changes without a buffer",

@@ -52,12 +52,14 @@ public final class ModuleSet {
         if (known == null) {
             throw new IllegalArgumentException("module=" + id + " is unknown");
         }
-        if (known.artifact() == null) {
-            throw new IllegalArgumentException("The " + known.title() + " module is not implemented");
-        }
         List<KnownModule> missing = Stream.of(KnownModule.values())
-                .filter(other -> requested.contains(other.id()) && other.artifact() != null && find(other.id()) == null)
+                .filter(other -> requested.contains(other.id()) && find(other.id()) == null)
                 .toList();
+        if (missing.size() > 2) {
+            throw new IllegalArgumentException("The modules "
+                    + missing.stream().map(KnownModule::id).toList()
+                    + " are not on the class path; add the dependency io.clusterjar:clusterjar-modules");
+        }
         throw new IllegalArgumentException("The "
                 + missing.stream().map(KnownModule::title).collect(Collectors.joining(" and "))
                 + (missing.size() == 1

@@ -40,8 +40,8 @@ class ModuleSettingsTest {
                 .isThrownBy(() -> config.set("loadmodule", "/x/custom.so"))
                 .withMessageContainingAll("/x/custom.so", "native modules cannot be loaded");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> config.set("loadmodule", "redistimeseries.so"))
-                .withMessageContaining("TimeSeries module is not implemented");
+                .isThrownBy(() -> config.set("loadmodule", "redisbloom.so ERROR_RATE 0.1"))
+                .withMessageContaining("bf-* and cf-* parameters");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> config.set("loadmodule", "redisearch.so MAXSEARCHRESULTS 10"))
                 .withMessageContaining("argument MAXSEARCHRESULTS is not supported");

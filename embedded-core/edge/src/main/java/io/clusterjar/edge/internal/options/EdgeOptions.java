@@ -63,7 +63,12 @@ public final class EdgeOptions {
         add("bind", WORDS, "bind", "Addresses to listen on.", (b, v) -> b.bind(v.words()));
         add("port", NUMBER, "port", "Port for clients.", (b, v) -> b.port(v.as(INT)));
         add("version", TEXT, "version", "Server to emulate, such as valkey-9.1.", (b, v) -> b.version(v.as(VERSION)));
-        add("modules", WORDS, "modules", "Modules to load: json, search.", EdgeOptions::setModules);
+        add(
+                "modules",
+                WORDS,
+                "modules",
+                "Modules to load: json, search, bloom, timeseries, vectorset or all.",
+                EdgeOptions::setModules);
         add("config", PARAMETERS, "config", "Redis parameters.", (b, v) -> v.parameters()
                 .forEach(b::config));
         add("config-file", PATHS, "configFile", "Files in the format of redis.conf.", (b, v) -> v.files()

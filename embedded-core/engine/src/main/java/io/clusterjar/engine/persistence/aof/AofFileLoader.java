@@ -171,7 +171,7 @@ final class AofFileLoader implements AutoCloseable {
             return ""; // it is renamed
         }
         KnownModule module = KnownModule.ofCommand(unknown.text(0));
-        if (module != null && module.artifact() != null) {
+        if (module != null) {
             return env.config().modules().isRequested(module.id())
                     ? ""
                     : ". " + module.describeLogged(unknown.text(0)) + ", which is not loaded. " + module.advice();

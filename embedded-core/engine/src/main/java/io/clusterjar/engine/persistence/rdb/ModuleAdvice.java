@@ -12,8 +12,6 @@ public final class ModuleAdvice {
         String data = (typeName.equals("cj-search") ? "index definitions" : "data") + " of the module type " + typeName;
         if (module == null) {
             return new CorruptRdbException("native modules are not supported: " + data, offset);
-        } else if (module.artifact() == null) {
-            return new CorruptRdbException("the " + module.title() + " module is not implemented: " + data, offset);
         }
         return new CorruptRdbException("the " + module.title() + " module is not loaded: " + data, offset)
                 .withAdvice(module.advice());
