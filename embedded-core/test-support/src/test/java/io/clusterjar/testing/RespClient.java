@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** A blocking RESP client that returns replies as raw bytes. */
 public final class RespClient implements AutoCloseable {
@@ -44,15 +45,22 @@ public final class RespClient implements AutoCloseable {
 
     /** Sends a request without waiting for the reply. */
     public void send(byte[]... args) {
-        try {
-            ByteArrayOutputStream request = new ByteArrayOutputStream();
-            request.writeBytes(("*" + args.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+        sendAll(List.<byte[][]>of(args));
+    }
+
+    /** Sends requests in one write, without waiting for the replies. */
+    public void sendAll(List<byte[][]> requests) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (byte[][] args : requests) {
+            bytes.writeBytes(("*" + args.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
             for (byte[] arg : args) {
-                request.writeBytes(("$" + arg.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
-                request.writeBytes(arg);
-                request.writeBytes(new byte[] {'\r', '\n'});
+                bytes.writeBytes(("$" + arg.length + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+                bytes.writeBytes(arg);
+                bytes.writeBytes(new byte[] {'\r', '\n'});
             }
-            out.write(request.toByteArray());
+        }
+        try {
+            out.write(bytes.toByteArray());
             out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

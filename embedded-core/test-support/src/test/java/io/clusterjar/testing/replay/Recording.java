@@ -1,7 +1,9 @@
 package io.clusterjar.testing.replay;
 
+import io.clusterjar.testing.RealServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Set;
  * <pre>
  * # name           starts a scenario
  * &gt; ["GET","k"]    a request
+ * &#64; REDIS_7_2      the only servers to which the request applies, if the recording is of several
  * 2 "$-1\r\n"      its raw reply in RESP2
  * 3 "_\r\n"        its raw reply in RESP3, if that differs
  * ~ unordered      the {@link Tolerance}s of the comparison
@@ -34,12 +37,19 @@ record Recording(Path file, List<Scenario> scenarios) {
         final Set<Tolerance> tolerances = EnumSet.noneOf(Tolerance.class);
         final List<List<String>> propagated = new ArrayList<>();
         final List<List<String>> notifications = new ArrayList<>();
+        final List<String> servers = new ArrayList<>();
         private String resp2 = "";
         private String resp3 = "";
 
         private Step(int line, List<String> request) {
             this.line = line;
             this.request = request;
+        }
+
+        byte[][] args() {
+            return request.stream()
+                    .map(arg -> arg.getBytes(StandardCharsets.ISO_8859_1))
+                    .toArray(byte[][]::new);
         }
 
         String reply(int protocol) {
@@ -60,6 +70,18 @@ record Recording(Path file, List<Scenario> scenarios) {
             }
         }
         return new Recording(file, scenarios);
+    }
+
+    /** Returns the recording without the steps that apply only to other servers. */
+    Recording of(RealServer server) {
+        List<Scenario> selected = new ArrayList<>();
+        for (Scenario scenario : scenarios) {
+            List<Step> steps = scenario.steps().stream()
+                    .filter(step -> step.servers.isEmpty() || step.servers.contains(server.name()))
+                    .toList();
+            selected.add(new Scenario(scenario.name(), steps));
+        }
+        return new Recording(file, selected);
     }
 
     static List<String> lines(Path file) {
@@ -83,6 +105,7 @@ record Recording(Path file, List<Scenario> scenarios) {
         }
         Step step = steps.get(steps.size() - 1);
         switch (text.charAt(0)) {
+            case '@' -> step.servers.addAll(List.of(rest.strip().split(" +", -1)));
             case '2' -> step.resp2 = strings(rest).get(0);
             case '3' -> step.resp3 = strings(rest).get(0);
             case '*' -> step.propagated.add(strings(rest));
@@ -126,7 +149,7 @@ record Recording(Path file, List<Scenario> scenarios) {
         return steps().stream().anyMatch(step -> !step.notifications.isEmpty());
     }
 
-    private List<Step> steps() {
+    List<Step> steps() {
         return scenarios.stream().flatMap(scenario -> scenario.steps().stream()).toList();
     }
 }

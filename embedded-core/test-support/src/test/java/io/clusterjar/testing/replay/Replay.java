@@ -2,11 +2,13 @@ package io.clusterjar.testing.replay;
 
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.replay.Recording.Scenario;
 import io.clusterjar.testing.replay.Recording.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,6 +42,27 @@ public final class Replay {
                 .toList();
     }
 
+    /**
+     * Returns a test for each recording of several servers that has requests for {@code server}. Each scenario is sent
+     * as one pipeline, so the recordings must have only replies.
+     */
+    public static List<DynamicTest> tests(int port, Path directory, RealServer server) {
+        return recordings(directory).stream()
+                .map(file -> Recording.read(file).of(server))
+                .filter(recording -> !recording.steps().isEmpty())
+                .map(recording -> dynamicTest(name(recording.file()), () -> assertMatches(port, recording, true)))
+                .toList();
+    }
+
+    /** Returns the recorded requests that {@code server} executed without an error, outside a transaction. */
+    public static List<List<String>> successfulRequests(Path directory, RealServer server) {
+        return recordings(directory).stream()
+                .flatMap(file -> Recording.read(file).of(server).steps().stream())
+                .filter(step -> RecordingWriter.isSuccess(step.reply(2)))
+                .map(step -> step.request)
+                .toList();
+    }
+
     static List<Path> recordings(Path directory) {
         String wanted = System.getProperty("replay.files");
         List<Path> recordings;
@@ -64,14 +87,18 @@ public final class Replay {
 
     /** Replays one recording. */
     public static void assertMatches(int port, Path file) {
+        assertMatches(port, Recording.read(file), false);
+    }
+
+    private static void assertMatches(int port, Recording recording, boolean pipelined) {
         String wanted = System.getProperty("replay.scenario", "");
-        Recording recording = Recording.read(file);
+        Path file = recording.file();
         ReplayResult result = new ReplayResult(file);
         try (ReplayedServer server = new ReplayedServer(port, recording)) {
             for (Scenario scenario : recording.scenarios()) {
                 if (scenario.name().contains(wanted)) {
-                    run(server, scenario, 2, result);
-                    run(server, scenario, 3, result);
+                    run(server, scenario, 2, pipelined, result);
+                    run(server, scenario, 3, pipelined, result);
                 }
             }
         }
@@ -87,14 +114,19 @@ public final class Replay {
         }
     }
 
-    private static void run(ReplayedServer server, Scenario scenario, int protocol, ReplayResult result) {
+    private static void run(
+            ReplayedServer server, Scenario scenario, int protocol, boolean pipelined, ReplayResult result) {
         server.empty();
         boolean configures = false;
         try (RespClient client = server.connect(protocol)) {
+            if (pipelined) {
+                client.sendAll(scenario.steps().stream().map(Step::args).toList());
+            }
             for (Step step : scenario.steps()) {
                 configures |= step.request.get(0).toUpperCase(Locale.ROOT).endsWith("CONFIG");
                 try {
-                    result.compareReply(scenario, step, protocol, client.call(step.request.toArray(String[]::new)));
+                    byte[] reply = pipelined ? client.read() : client.call(step.args());
+                    result.compareReply(scenario, step, protocol, new String(reply, StandardCharsets.ISO_8859_1));
                 } catch (UncheckedIOException e) {
                     throw new AssertionError("No reply to line " + step.line + ": " + step.request, e);
                 }

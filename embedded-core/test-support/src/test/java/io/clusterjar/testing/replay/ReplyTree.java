@@ -38,16 +38,23 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
     }
 
     private ReplyTree relax(Set<Tolerance> tolerances) {
-        ReplyTree tree = tolerances.contains(Tolerance.SHAPE) ? shape() : this;
+        ReplyTree tree = masked(tolerances);
         return tolerances.contains(Tolerance.UNORDERED) ? tree.sorted() : tree;
     }
 
-    private ReplyTree shape() {
+    /** Replaces the values that the tolerances ignore with 0. */
+    ReplyTree masked(Set<Tolerance> tolerances) {
+        boolean keepNames = !tolerances.contains(Tolerance.TYPES);
+        return keepNames && !tolerances.contains(Tolerance.SHAPE) ? this : shape(keepNames);
+    }
+
+    private ReplyTree shape(boolean keepNames) {
         List<ReplyTree> items = children;
         if (items == null) {
-            return new ReplyTree(kind, "", null);
+            return new ReplyTree(kind, text.isEmpty() && !kind.equals("$") ? "" : "0", null);
         }
-        boolean named = items.size() % 2 == 0
+        boolean named = keepNames
+                && items.size() % 2 == 0
                 && IntStream.range(0, items.size() / 2)
                         .allMatch(i -> items.get(2 * i).isName());
         return new ReplyTree(
@@ -56,7 +63,7 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
                 IntStream.range(0, items.size())
                         .mapToObj(i -> named && i % 2 == 0
                                 ? items.get(i)
-                                : items.get(i).shape())
+                                : items.get(i).shape(keepNames))
                         .toList());
     }
 
@@ -71,7 +78,7 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
         List<ReplyTree> items =
                 new ArrayList<>(children.stream().map(ReplyTree::sorted).toList());
         if (!kind.equals(PAIR)) {
-            items.sort(Comparator.comparing((ReplyTree item) -> item.shape().toString())
+            items.sort(Comparator.comparing((ReplyTree item) -> item.shape(true).toString())
                     .thenComparing(ReplyTree::toString));
         }
         return new ReplyTree(kind, "", items);
@@ -126,6 +133,20 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
             return Double.NaN;
         }
         return Double.parseDouble(lower.replaceFirst("inf.*", "Infinity"));
+    }
+
+    /** Returns the raw reply, optionally with the elements of each aggregate in lexicographic order. */
+    String encode(boolean sort) {
+        if (children == null) {
+            boolean blob = kind.length() == 1 && "$=!".contains(kind);
+            return kind + (blob ? text.length() + "\r\n" : "") + text + "\r\n";
+        }
+        List<String> items = children.stream().map(item -> item.encode(sort)).toList();
+        if (kind.equals(PAIR)) {
+            return String.join("", items);
+        }
+        return kind + items.size() + "\r\n"
+                + String.join("", sort ? items.stream().sorted().toList() : items);
     }
 
     /** Formats the reply on one line. */

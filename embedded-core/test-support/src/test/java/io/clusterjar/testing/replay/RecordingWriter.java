@@ -1,0 +1,89 @@
+package io.clusterjar.testing.replay;
+
+import io.clusterjar.testing.RealServer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Formats one scenario of a {@link Recording}. A request is written once for all servers that reply alike. */
+public final class RecordingWriter {
+    private final StringBuilder text = new StringBuilder();
+    private final int serverCount;
+
+    /**
+     * The raw replies of one server to one request. The constructor removes what the tolerances ignore, so that it
+     * cannot differ between two recordings: it sorts unordered replies, and replaces ignored values with 0.
+     */
+    public record Outcome(String resp2, String resp3, Set<Tolerance> tolerances) {
+        public Outcome {
+            resp2 = canonical(resp2, tolerances);
+            resp3 = canonical(resp3, tolerances);
+        }
+
+        private static String canonical(String raw, Set<Tolerance> tolerances) {
+            return tolerances.isEmpty()
+                    ? raw
+                    : ReplyTree.parse(raw).masked(tolerances).encode(tolerances.contains(Tolerance.UNORDERED));
+        }
+    }
+
+    /** Starts a scenario that was run on {@code serverCount} servers. */
+    public RecordingWriter(String scenario, int serverCount) {
+        this.serverCount = serverCount;
+        text.append("# ").append(scenario).append('\n');
+    }
+
+    /** Returns true if the raw reply shows that the command was executed without an error. */
+    public static boolean isSuccess(String reply) {
+        return !reply.startsWith("-") && !reply.equals("+QUEUED\r\n");
+    }
+
+    /** Appends a request. It does not apply to the servers that have no outcome. */
+    public void add(List<String> request, Map<RealServer, Outcome> outcomes) {
+        Map<Outcome, List<String>> servers = new LinkedHashMap<>();
+        outcomes.forEach((server, outcome) ->
+                servers.computeIfAbsent(outcome, any -> new ArrayList<>()).add(server.name()));
+        servers.forEach((outcome, names) -> {
+            line('>', request.stream().map(RecordingWriter::quote).collect(Collectors.joining(",", "[", "]")));
+            if (names.size() < serverCount) {
+                line('@', String.join(" ", names));
+            }
+            line('2', quote(outcome.resp2()));
+            if (!outcome.resp3().equals(outcome.resp2())) {
+                line('3', quote(outcome.resp3()));
+            }
+            outcome.tolerances().stream()
+                    .sorted()
+                    .forEach(tolerance -> line('~', tolerance.name().toLowerCase(Locale.ROOT)));
+        });
+    }
+
+    private void line(char mark, String content) {
+        text.append(mark).append(' ').append(content).append('\n');
+    }
+
+    private static String quote(String latin1) {
+        StringBuilder json = new StringBuilder("\"");
+        for (int i = 0; i < latin1.length(); i++) {
+            char c = latin1.charAt(i);
+            int escape = "\"\\\r\n".indexOf(c);
+            if (escape >= 0) {
+                json.append('\\').append("\"\\rn".charAt(escape));
+            } else if (c < ' ' || c > '~') {
+                json.append(c < 0x10 ? "\\u000" : "\\u00").append(Integer.toHexString(c));
+            } else {
+                json.append(c);
+            }
+        }
+        return json.append('"').toString();
+    }
+
+    /** Returns the lines of the scenario. */
+    public String text() {
+        return text.toString();
+    }
+}
