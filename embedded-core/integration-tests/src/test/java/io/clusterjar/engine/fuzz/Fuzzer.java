@@ -21,7 +21,8 @@ final class Fuzzer {
 
     private static final int REPLICA_EVERY = 4;
     private static final int DUMPS_EVERY = 16;
-    private static final Map<String, String[]> LIMITS = new LinkedHashMap<>();
+    /** The default and the small value of each encoding limit. */
+    static final Map<String, String[]> LIMITS = new LinkedHashMap<>();
 
     static {
         LIMITS.put("hash-max-listpack-entries", new String[] {"512", "6"});
