@@ -1,5 +1,9 @@
 package io.clusterjar.bloom;
 
+import io.clusterjar.bloom.filter.BloomCommands;
+import io.clusterjar.bloom.filter.BloomType;
+import io.clusterjar.bloom.filter.CuckooCommands;
+import io.clusterjar.bloom.filter.CuckooType;
 import io.clusterjar.bloom.filter.FilterParameters;
 import io.clusterjar.engine.config.ModuleParameter;
 import io.clusterjar.engine.module.ModuleContext;
@@ -45,11 +49,11 @@ public final class BloomModule implements ServerModule {
 
     @Override
     public List<ModuleType> types() {
-        return List.of();
+        return List.of(BloomType.INSTANCE, CuckooType.INSTANCE);
     }
 
     @Override
     public ModuleInstance start(ModuleContext context) {
-        return () -> List.of();
+        return () -> List.of(new BloomCommands(), new CuckooCommands());
     }
 }
