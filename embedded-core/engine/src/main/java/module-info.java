@@ -130,6 +130,7 @@ module io.clusterjar.engine {
             io.clusterjar.runtime,
             io.clusterjar.server;
     exports io.clusterjar.engine.slot to
+            io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.search;

@@ -5,6 +5,7 @@ import io.clusterjar.bloom.filter.BloomType;
 import io.clusterjar.bloom.filter.CuckooCommands;
 import io.clusterjar.bloom.filter.CuckooType;
 import io.clusterjar.bloom.filter.FilterParameters;
+import io.clusterjar.bloom.sketch.SketchCommands;
 import io.clusterjar.engine.config.ModuleParameter;
 import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.module.ModuleInstance;
@@ -49,11 +50,11 @@ public final class BloomModule implements ServerModule {
 
     @Override
     public List<ModuleType> types() {
-        return List.of(BloomType.INSTANCE, CuckooType.INSTANCE);
+        return List.of(BloomType.INSTANCE, CuckooType.INSTANCE, SketchCommands.COUNT_MIN_TYPE, SketchCommands.TOP_K_TYPE, SketchCommands.T_DIGEST_TYPE);
     }
 
     @Override
     public ModuleInstance start(ModuleContext context) {
-        return () -> List.of(new BloomCommands(), new CuckooCommands());
+        return () -> List.of(new BloomCommands(), new CuckooCommands(), new SketchCommands());
     }
 }
