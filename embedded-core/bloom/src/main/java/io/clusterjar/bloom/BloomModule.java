@@ -50,7 +50,12 @@ public final class BloomModule implements ServerModule {
 
     @Override
     public List<ModuleType> types() {
-        return List.of(BloomType.INSTANCE, CuckooType.INSTANCE, SketchCommands.COUNT_MIN_TYPE, SketchCommands.TOP_K_TYPE, SketchCommands.T_DIGEST_TYPE);
+        return List.of(
+                BloomType.INSTANCE,
+                CuckooType.INSTANCE,
+                SketchCommands.COUNT_MIN_TYPE,
+                SketchCommands.TOP_K_TYPE,
+                SketchCommands.T_DIGEST_TYPE);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.clusterjar.bloom.sketch;
 
-
 /** A bounded list of means with integral weights: the nodes of a t-digest. */
 final class Centroids {
     private final double[] means;

@@ -140,7 +140,8 @@ final class CountMinCommands {
     private static CountMinSketch readSource(Call call, int index) {
         byte[] key = call.args().copy(index);
         if (!call.mustObey()) {
-            if (call.clusterEnabled() && Slots.slotOf(key) != Slots.slotOf(call.args().copy(1))) {
+            if (call.clusterEnabled()
+                    && Slots.slotOf(key) != Slots.slotOf(call.args().copy(1))) {
                 throw new CommandError("CROSSSLOT Keys in request don't hash to the same slot");
             }
             if (!call.canReadKey(key)) {

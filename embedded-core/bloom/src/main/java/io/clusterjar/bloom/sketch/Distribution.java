@@ -141,6 +141,8 @@ final class Distribution {
     }
 
     private static double fraction(double value, double low, double high) {
-        return Double.isFinite(high - low) ? (value - low) / (high - low) : (value / 2 - low / 2) / (high / 2 - low / 2);
+        return Double.isFinite(high - low)
+                ? (value - low) / (high - low)
+                : (value / 2 - low / 2) / (high / 2 - low / 2);
     }
 }

@@ -35,7 +35,8 @@ final class TDigestWrites {
         if (args.count() == 4 && !args.is(2, "compression")) {
             throw new CommandError(WRONG_KEYWORD);
         }
-        return Requests.store(call, allocate(call, args.count() == 4 ? parseCompression(args, 3) : DEFAULT_COMPRESSION));
+        return Requests.store(
+                call, allocate(call, args.count() == 4 ? parseCompression(args, 3) : DEFAULT_COMPRESSION));
     }
 
     private static int parseCompression(Args args, int index) {

@@ -241,7 +241,10 @@ final class TopK extends ModuleValue {
             long width = in.unsigned();
             long depth = in.unsigned();
             double decay = in.float64();
-            if (k < 1 || k > MAX_K || !Tables.fits(width, depth, HeavyKeeper.CELL_BYTES) || !(decay > 0 && decay <= 1)) {
+            if (k < 1
+                    || k > MAX_K
+                    || !Tables.fits(width, depth, HeavyKeeper.CELL_BYTES)
+                    || !(decay > 0 && decay <= 1)) {
                 throw in.corrupt("top-k size, width, depth or decay is out of range");
             }
             byte[] cells = in.string();

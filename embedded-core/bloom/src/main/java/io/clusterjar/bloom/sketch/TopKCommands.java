@@ -33,8 +33,10 @@ final class TopKCommands {
             throw new CommandError("TopK: key already exists");
         }
         long k = NumericArgs.parseLong(args, 2, 1, Tables.MAX_COUNTER, "TopK: invalid k");
-        long width = sized ? NumericArgs.parseLong(args, 3, 1, Tables.MAX_COUNTER, "TopK: invalid width") : DEFAULT_WIDTH;
-        long depth = sized ? NumericArgs.parseLong(args, 4, 1, Tables.MAX_COUNTER, "TopK: invalid depth") : DEFAULT_DEPTH;
+        long width =
+                sized ? NumericArgs.parseLong(args, 3, 1, Tables.MAX_COUNTER, "TopK: invalid width") : DEFAULT_WIDTH;
+        long depth =
+                sized ? NumericArgs.parseLong(args, 4, 1, Tables.MAX_COUNTER, "TopK: invalid depth") : DEFAULT_DEPTH;
         double decay = sized ? NumericArgs.parseDouble(args, 5, INVALID_DECAY) : DEFAULT_DECAY;
         if (decay <= 0 || decay > 1) {
             throw new CommandError(INVALID_DECAY);
