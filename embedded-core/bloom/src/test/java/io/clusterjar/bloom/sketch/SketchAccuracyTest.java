@@ -129,16 +129,17 @@ class SketchAccuracyTest {
             Random source = new Random(1);
             double[] values = new double[OBSERVATIONS];
             Arrays.setAll(values, i -> distribution.applyAsDouble(source));
-            assertQuantiles(name, values);
+            assertQuantiles(name, values, 100);
+            assertQuantiles(name, values, 1000);
             Arrays.sort(values);
-            assertQuantiles("ascending " + name, values);
+            assertQuantiles("ascending " + name, values, 100);
         });
     }
 
-    private static void assertQuantiles(String name, double[] values) {
-        TDigest whole = new TDigest(100);
-        TDigest merged = new TDigest(100);
-        TDigest part = new TDigest(100);
+    private static void assertQuantiles(String name, double[] values, int compression) {
+        TDigest whole = new TDigest(compression);
+        TDigest merged = new TDigest(compression);
+        TDigest part = new TDigest(compression);
         for (double value : values) {
             whole.add(value);
             part.add(value);
@@ -152,8 +153,8 @@ class SketchAccuracyTest {
         for (TDigest digest : List.of(whole, merged)) {
             Distribution estimate = digest.distribution();
             for (double q : QUANTILES) {
-                // 1.5% of the ranks at the median, and less towards the tails.
-                double allowed = 0.03 * Math.sqrt(q * (1 - q)) * OBSERVATIONS;
+                // Half the weight that the compression allows a centroid at this quantile, plus one observation.
+                double allowed = 1 + OBSERVATIONS * q * (1 - q) * Math.PI * Math.log(OBSERVATIONS) / compression;
                 int found = Arrays.binarySearch(sorted, estimate.quantile(q));
                 assertThat((double) (found < 0 ? -found - 1 : found))
                         .as("%s, quantile %s, merged: %s", name, q, digest == merged)
