@@ -46,6 +46,11 @@ final class TDigest extends ModuleValue {
         return OVERHEAD_BYTES + (long) NODE_BYTES * capacity(compression);
     }
 
+    /** Returns an upper bound of the temporary memory of a compression. */
+    static long scratchBytes(int compression) {
+        return 2 * sizeBytes(compression);
+    }
+
     int compression() {
         return compression;
     }

@@ -35,8 +35,9 @@ final class TDigestWrites {
         if (args.count() == 4 && !args.is(2, "compression")) {
             throw new CommandError(WRONG_KEYWORD);
         }
-        return Requests.store(
-                call, allocate(call, args.count() == 4 ? parseCompression(args, 3) : DEFAULT_COMPRESSION));
+        int compression = args.count() == 4 ? parseCompression(args, 3) : DEFAULT_COMPRESSION;
+        call.reserveMemory(TDigest.sizeBytes(compression));
+        return Requests.store(call, new TDigest(compression));
     }
 
     private static int parseCompression(Args args, int index) {
@@ -48,11 +49,6 @@ final class TDigestWrites {
             throw new CommandError("ERR T-Digest: allocation failed");
         }
         return (int) compression;
-    }
-
-    private static TDigest allocate(Call call, int compression) {
-        call.reserveMemory(TDigest.sizeBytes(compression));
-        return new TDigest(compression);
     }
 
     static CallOutcome reset(Call call) {
@@ -72,6 +68,10 @@ final class TDigestWrites {
             }
         }
         checkObservations(digest.observations() + values.length);
+        if (digest.nodeCount() + values.length >= TDigest.capacity(digest.compression())) {
+            // A compression must not fail after some of the values have been added.
+            call.reserveMemory(TDigest.scratchBytes(digest.compression()));
+        }
         for (double value : values) {
             digest.add(value);
         }
@@ -106,7 +106,8 @@ final class TDigestWrites {
             compression = options.compression();
         }
         checkMerge(sources, compression);
-        TDigest merged = allocate(call, compression);
+        call.reserveMemory(TDigest.sizeBytes(compression) + TDigest.scratchBytes(compression));
+        TDigest merged = new TDigest(compression);
         for (TDigest source : sources) {
             merged.addAll(source);
         }

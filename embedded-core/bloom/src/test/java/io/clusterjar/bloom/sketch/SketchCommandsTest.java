@@ -87,7 +87,7 @@ class SketchCommandsTest {
         Object fullSyncs = fullSyncs();
         run("DEBUG CHANGE-REPL-ID");
         run("CLIENT KILL TYPE replica");
-        run("PING");
+        run("SET marker 1");
         redis.await().replicated();
         assertThat(fullSyncs()).isNotEqualTo(fullSyncs);
         state(replica);
