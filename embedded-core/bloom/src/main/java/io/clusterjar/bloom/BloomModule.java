@@ -60,6 +60,6 @@ public final class BloomModule implements ServerModule {
 
     @Override
     public ModuleInstance start(ModuleContext context) {
-        return () -> List.of(new BloomCommands(), new CuckooCommands(), new SketchCommands());
+        return () -> List.of(new BloomCommands(), new CuckooCommands(context), new SketchCommands());
     }
 }

@@ -18,7 +18,6 @@ final class BloomFilter extends Filter {
     private final List<BloomShape> shapes = new ArrayList<>(1);
     private final List<Long> counts = new ArrayList<>(1);
     private long items;
-    private long totalHashes;
 
     /** Creates a filter without sub-filters, to which the caller appends at least one. */
     BloomFilter(boolean scaling, int expansion) {
@@ -47,29 +46,29 @@ final class BloomFilter extends Filter {
         shapes.add(shape);
         counts.add(count);
         items += count;
-        totalHashes += shape.hashes();
     }
 
     @Override
-    boolean contains(Args args, int index) {
+    boolean contains(Args args, int index, Budget budget) {
         long start = hash(args, index, FIRST_SEED);
-        return contains(start, hash(args, index, start));
+        return contains(start, hash(args, index, start), budget);
     }
 
-    private boolean contains(long start, long stride) {
+    private boolean contains(long start, long stride, Budget budget) {
         for (int subFilter = subFilters() - 1; subFilter >= 0; subFilter--) {
-            if (hasAllBits(subFilter, start, stride)) {
+            if (hasAllBits(subFilter, start, stride, budget)) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean hasAllBits(int subFilter, long start, long stride) {
+    private boolean hasAllBits(int subFilter, long start, long stride, Budget budget) {
         BloomShape shape = shapes.get(subFilter);
         byte[] array = array(subFilter);
         for (long i = 0; i < shape.hashes(); i++) {
             long bit = Long.remainderUnsigned(start + i * stride, shape.bits());
+            budget.spend(1);
             if ((array[(int) (bit >>> 3)] & 1 << (bit & 7)) == 0) {
                 return false;
             }
@@ -81,8 +80,7 @@ final class BloomFilter extends Filter {
     Outcome add(Args args, int index, Budget budget) {
         long start = hash(args, index, FIRST_SEED);
         long stride = hash(args, index, start);
-        budget.spend(lookupSteps());
-        if (contains(start, stride)) {
+        if (contains(start, stride, budget)) {
             return Outcome.PRESENT;
         }
         int newest = subFilters() - 1;
@@ -99,6 +97,7 @@ final class BloomFilter extends Filter {
             long bit = Long.remainderUnsigned(start + i * stride, shape.bits());
             array[(int) (bit >>> 3)] |= (byte) (1 << (bit & 7));
         }
+        budget.spend(shape.hashes());
         counts.set(newest, counts.get(newest) + 1);
         items++;
         return Outcome.ADDED;
@@ -106,11 +105,6 @@ final class BloomFilter extends Filter {
 
     private static long hash(Args args, int index, long seed) {
         return MurmurHash.hash64(args.buffer(), args.offset(index), args.length(index), seed);
-    }
-
-    @Override
-    long lookupSteps() {
-        return totalHashes;
     }
 
     boolean isScaling() {

@@ -8,11 +8,10 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ModuleParameter;
-import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.store.KeyEntry;
 import java.util.List;
 import java.util.Locale;
@@ -43,20 +42,15 @@ public final class CuckooCommands implements CommandGroup {
         CF_SCANDUMP
     }
 
-    /** Creates the handlers, which have no state. */
-    public CuckooCommands() {}
+    private final ModuleContext context;
+
+    public CuckooCommands(ModuleContext context) {
+        this.context = context;
+    }
 
     @Override
     public CommandDefinition[] definitions() {
         return Command.values();
-    }
-
-    /** Treats {@code CF.COMPACT} as a write. Redis declares it read-only, which lets a client change a replica. */
-    @Override
-    public int flags(CommandDefinition definition, Args args, int commandFlags) {
-        return definition == Command.CF_COMPACT
-                ? (commandFlags & ~CommandFlag.READONLY) | CommandFlag.WRITE
-                : commandFlags;
     }
 
     @Override
@@ -196,8 +190,12 @@ public final class CuckooCommands implements CommandGroup {
         return Requests.bool(call, deleted);
     }
 
-    private static CallOutcome compact(Call call) {
+    /** Refuses the clients of a replica itself, because Redis declares this write as a read-only command. */
+    private CallOutcome compact(Call call) {
         Requests.requireOnlyKey(call);
+        if (!context.isMaster() && !call.mustObey()) {
+            throw new CommandError("READONLY You can't write against a read only replica.");
+        }
         FilterWrite write = new FilterWrite(call);
         writable(call, "Cuckoo filter was not found").compact(true, write.budget());
         return write.ok();

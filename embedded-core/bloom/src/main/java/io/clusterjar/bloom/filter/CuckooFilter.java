@@ -56,7 +56,8 @@ final class CuckooFilter extends Filter {
     }
 
     @Override
-    boolean contains(Args args, int index) {
+    boolean contains(Args args, int index, Budget budget) {
+        budget.spend(lookupSteps());
         long hash = hash(args, index);
         byte fingerprint = fingerprint(hash);
         for (int i = 0; i < subFilters(); i++) {
@@ -101,8 +102,7 @@ final class CuckooFilter extends Filter {
     }
 
     Outcome addIfAbsent(Args args, int index, Budget budget) {
-        budget.spend(lookupSteps());
-        return contains(args, index) ? Outcome.PRESENT : add(args, index, budget);
+        return contains(args, index, budget) ? Outcome.PRESENT : add(args, index, budget);
     }
 
     /** Makes room in the newest sub-filter by moving fingerprints to their other buckets, or changes nothing. */
@@ -250,8 +250,8 @@ final class CuckooFilter extends Filter {
         return counter == Long.MAX_VALUE ? counter : counter + 1;
     }
 
-    @Override
-    long lookupSteps() {
+    /** Returns the steps of a lookup that finds nothing. */
+    private long lookupSteps() {
         return 2L * bucketSize * subFilters();
     }
 

@@ -35,13 +35,10 @@ abstract sealed class Filter extends ModuleValue permits BloomFilter, CuckooFilt
     private long dataBytes;
 
     /** Returns true if the argument at {@code index} may have been added. */
-    abstract boolean contains(Args args, int index);
+    abstract boolean contains(Args args, int index, Budget budget);
 
     /** Adds the argument at {@code index}. If the budget refuses a new sub-filter, throws and changes nothing. */
     abstract Outcome add(Args args, int index, Budget budget);
-
-    /** Returns the steps of {@link #contains} in the worst case. */
-    abstract long lookupSteps();
 
     /** Returns the first chunk of {@code SCANDUMP}. */
     abstract byte[] header();

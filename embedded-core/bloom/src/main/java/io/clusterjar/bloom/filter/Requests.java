@@ -94,15 +94,19 @@ final class Requests {
     static CallOutcome exists(Call call, Class<? extends Filter> type, boolean asArray) {
         Filter filter = readIfType(call, type);
         Args args = call.args();
-        int items = args.count() - 2;
-        if (filter != null && items * filter.lookupSteps() > Budget.MAX_STEPS) {
-            throw Budget.tooMuchWork();
+        Budget budget = new Budget(call::reserveMemory);
+        boolean[] found = new boolean[args.count() - 2];
+        for (int i = 0; filter != null && i < found.length; i++) {
+            if (budget.isSpent()) {
+                throw Budget.tooMuchWork();
+            }
+            found[i] = filter.contains(args, i + 2, budget);
         }
         if (asArray) {
-            call.reply().array(items);
+            call.reply().array(found.length);
         }
-        for (int i = 2; i < args.count(); i++) {
-            bool(call, filter != null && filter.contains(args, i));
+        for (boolean value : found) {
+            bool(call, value);
         }
         return call.reply().done();
     }
