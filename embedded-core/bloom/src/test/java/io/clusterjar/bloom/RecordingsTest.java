@@ -4,12 +4,16 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.replay.Replay;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the commands of the five types with the recorded replies of Redis' module. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -28,5 +32,16 @@ class RecordingsTest {
     @TestFactory
     List<DynamicTest> shouldReplyAsRecorded() {
         return Replay.tests(redis.port(), Path.of("src/test/resources/recordings"));
+    }
+
+    /** The recording relaxes the comparison of replies that depend on the order of evictions and compaction. */
+    @Test
+    void shouldPlaceEachCuckooFingerprintAsRecorded(@TempDir Path directory) throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("src/test/resources/recordings/cuckoo.txt"));
+        Path exact = Files.write(
+                directory.resolve("cuckoo.txt"),
+                lines.stream().filter(line -> !line.equals("~ shape")).toList());
+
+        Replay.assertMatches(redis.port(), exact);
     }
 }

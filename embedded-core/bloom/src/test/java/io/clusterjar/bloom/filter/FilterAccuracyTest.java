@@ -41,7 +41,11 @@ class FilterAccuracyTest {
     }
 
     private static void assertContainsAll(Filter filter, List<Args> items) {
-        assertThat(items.stream().filter(item -> !filter.contains(item, 0, budget())).count()).as("false negatives").isZero();
+        assertThat(items.stream()
+                        .filter(item -> !filter.contains(item, 0, budget()))
+                        .count())
+                .as("false negatives")
+                .isZero();
     }
 
     /** Allows three standard deviations of the measurement above the bound. */
@@ -96,7 +100,8 @@ class FilterAccuracyTest {
         Collections.shuffle(items, random);
 
         while (items.size() > 100) {
-            assertThat(filter.delete(items.remove(items.size() - 1), 0, budget())).isTrue();
+            assertThat(filter.delete(items.remove(items.size() - 1), 0, budget()))
+                    .isTrue();
             if (items.size() % 500 == 0) {
                 filter.compact(true, budget());
                 assertContainsAll(filter, items);

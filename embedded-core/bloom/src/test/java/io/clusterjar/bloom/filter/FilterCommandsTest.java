@@ -3,6 +3,7 @@ package io.clusterjar.bloom.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
@@ -29,7 +30,8 @@ import redis.clients.jedis.RedisClient;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FilterCommandsTest {
     private static final String TOO_LARGE = "-ERR the filter would exceed the limit of 536870912 bytes\r\n";
-    private static final String TOO_MUCH_WORK = "-ERR the command exceeds the limit of 250000000 steps; send fewer items at once\r\n";
+    private static final String TOO_MUCH_WORK =
+            "-ERR the command exceeds the limit of 250000000 steps; send fewer items at once\r\n";
 
     private final EmbeddedRedis redis = EmbeddedRedis.builder()
             .version(ServerVersion.REDIS_8_8)
@@ -80,9 +82,11 @@ class FilterCommandsTest {
     @Test
     void shouldEvictIdenticallyAfterAReloadAndAFullResynchronization() {
         call("CF.RESERVE k 256 MAXITERATIONS 50");
+        long fullSyncs = fullSyncs();
         Random random = new Random(1);
         for (int round = 0; round < 6; round++) {
-            assertThat(call("CF.INSERT k ITEMS " + items(round * 200, round * 200 + 200))).doesNotContain("-");
+            assertThat(call("CF.INSERT k ITEMS " + items(round * 200, round * 200 + 200)))
+                    .doesNotContain("-");
             for (int i = 0; i < 40; i++) {
                 call("CF.DEL k i" + random.nextInt(round * 200 + 200));
             }
@@ -97,6 +101,11 @@ class FilterCommandsTest {
                 default -> {}
             }
         }
+        assertThat(fullSyncs()).isGreaterThan(fullSyncs);
+    }
+
+    private long fullSyncs() {
+        return Long.parseLong(call("INFO stats").split("sync_full:|\\r\\nsync_partial_ok", -1)[1]);
     }
 
     @ParameterizedTest
@@ -114,6 +123,17 @@ class FilterCommandsTest {
                         + call("CF.RESERVE e " + (onMaster ? 2 : 4))
                         + call("CF.INSERT f CAPACITY " + (onMaster ? 2 : 4) + " ITEMS " + items(0, 20)))
                 .doesNotContain("-");
+    }
+
+    @Test
+    void shouldReportAMissingKeyArgumentInACluster() throws IOException {
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().modules(RedisModule.BLOOM).start();
+                RespClient node = connect(cluster.masters().get(0))) {
+            for (String command : new String[] {"BF.DEBUG", "CF.DEBUG", "CF.COMPACT"}) {
+                assertThat(node.call(command)).startsWith("-ERR wrong number of arguments");
+            }
+        }
     }
 
     @Test
@@ -139,11 +159,18 @@ class FilterCommandsTest {
         try (RespClient reader = connect(replica)) {
             assertThat(reader.call("CF.COMPACT", "k")).startsWith("-READONLY");
         }
-        assertThat(client.call("EVAL_RO", "return redis.call('CF.COMPACT', KEYS[1])", "1", "k")).contains("Write commands are not allowed");
+        assertThat(client.call("EVAL_RO", "return redis.call('CF.COMPACT', KEYS[1])", "1", "k"))
+                .contains("Write commands are not allowed");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"BF.RESERVE k 0.01 1073741824", "BF.INSERT k CAPACITY 1073741824 ERROR 1e-300 ITEMS a", "CF.RESERVE k 536870914", "CF.INSERT k CAPACITY 1073741824 ITEMS a"})
+    @ValueSource(
+            strings = {
+                "BF.RESERVE k 0.01 1073741824",
+                "BF.INSERT k CAPACITY 1073741824 ERROR 1e-300 ITEMS a",
+                "CF.RESERVE k 536870914",
+                "CF.INSERT k CAPACITY 1073741824 ITEMS a"
+            })
     void shouldRefuseEnormousFilters(String request) {
         assertThat(call(request)).isEqualTo(TOO_LARGE);
         assertThat(call("EXISTS k")).isEqualTo(":0\r\n");
@@ -157,12 +184,14 @@ class FilterCommandsTest {
         assertThat(call("BF.MADD b " + items(0, 1005))).isEqualTo("*1001\r\n" + ":1\r\n".repeat(1000) + TOO_LARGE);
         assertThat(call("BF.ADD b more")).isEqualTo(TOO_LARGE);
         assertThat(call("CF.INSERT c ITEMS x x x x x y")).isEqualTo("*5\r\n" + ":1\r\n".repeat(4) + TOO_LARGE);
-        assertThat(call("BF.CARD b") + call("CF.COUNT c x") + call("CF.COUNT c y")).isEqualTo(":1000\r\n:4\r\n:0\r\n");
+        assertThat(call("BF.CARD b") + call("CF.COUNT c x") + call("CF.COUNT c y"))
+                .isEqualTo(":1000\r\n:4\r\n:0\r\n");
     }
 
     @Test
     void shouldLimitTheSubFiltersOfABloomFilter() {
-        assertThat(call("BF.INSERT k CAPACITY 1 EXPANSION 1 ITEMS " + items(0, 10_000))).endsWith("-ERR the filter would exceed the limit of 1024 sub-filters\r\n");
+        assertThat(call("BF.INSERT k CAPACITY 1 EXPANSION 1 ITEMS " + items(0, 10_000)))
+                .endsWith("-ERR the filter would exceed the limit of 1024 sub-filters\r\n");
         assertThat(call("BF.INFO k FILTERS")).isEqualTo("*1\r\n:1024\r\n");
         assertThat(call("DEBUG RELOAD")).isEqualTo("+OK\r\n");
     }
@@ -177,7 +206,8 @@ class FilterCommandsTest {
         call("CONFIG SET cf-max-expansions 2000");
         client.call(Bytes.latin1("CF.LOADCHUNK"), Bytes.latin1("k"), Bytes.decimal(1), filter.header());
 
-        assertThat(call("CF.INSERT k ITEMS " + items(0, 600))).isEqualTo("*502\r\n" + ":1\r\n".repeat(501) + TOO_MUCH_WORK);
+        assertThat(call("CF.INSERT k ITEMS " + items(0, 600)))
+                .isEqualTo("*502\r\n" + ":1\r\n".repeat(501) + TOO_MUCH_WORK);
         assertThat(call("CF.MEXISTS k " + items(0, 502))).isEqualTo(TOO_MUCH_WORK);
     }
 
@@ -188,7 +218,9 @@ class FilterCommandsTest {
 
         int chunks = 0;
         try (RedisClient jedis = RedisClient.create("127.0.0.1", redis.port())) {
-            for (var chunk = jedis.cfScanDump("k", 0); chunk.getKey() != 0; chunk = jedis.cfScanDump("k", chunk.getKey())) {
+            for (var chunk = jedis.cfScanDump("k", 0);
+                    chunk.getKey() != 0;
+                    chunk = jedis.cfScanDump("k", chunk.getKey())) {
                 assertThat(chunk.getValue().length).isLessThanOrEqualTo(Requests.MAX_CHUNK_BYTES);
                 jedis.cfLoadChunk("copy", chunk.getKey(), chunk.getValue());
                 chunks++;
@@ -204,7 +236,9 @@ class FilterCommandsTest {
     @ValueSource(strings = {"BF", "CF"})
     void shouldRefuseOrServeMutatedHeaders(String family) {
         Budget budget = new Budget(bytes -> {});
-        Filter filter = family.equals("BF") ? BloomFilter.create(4, 0.01, 2, false, budget) : CuckooFilter.create(CuckooShape.of(8, 2, 20, 2), budget);
+        Filter filter = family.equals("BF")
+                ? BloomFilter.create(4, 0.01, 2, false, budget)
+                : CuckooFilter.create(CuckooShape.of(8, 2, 20, 2), budget);
         byte[] valid = filter.header();
         Random random = new Random(1);
         int loaded = 0;
@@ -212,11 +246,13 @@ class FilterCommandsTest {
             byte[] header = Arrays.copyOf(valid, i % 20 == 0 ? random.nextInt(100) + 1 : valid.length);
             header[random.nextInt(header.length)] = (byte) (random.nextBoolean() ? 0xff : random.nextInt(4));
             String key = "k" + i;
-            String reply = Bytes.text(client.call(Bytes.latin1(family + ".LOADCHUNK"), Bytes.latin1(key), Bytes.decimal(1), header));
+            String reply = Bytes.text(
+                    client.call(Bytes.latin1(family + ".LOADCHUNK"), Bytes.latin1(key), Bytes.decimal(1), header));
             assertThat(reply).isIn("+OK\r\n", "-ERR received bad data\r\n", "-Invalid header\r\n", TOO_LARGE);
             if (reply.startsWith("+")) {
                 loaded++;
-                assertThat(call(family + ".ADD " + key + " x") + call(family + ".EXISTS " + key + " x")).isEqualTo(":1\r\n:1\r\n");
+                assertThat(call(family + ".ADD " + key + " x") + call(family + ".EXISTS " + key + " x"))
+                        .isEqualTo(":1\r\n:1\r\n");
             }
         }
 

@@ -26,25 +26,33 @@ class FilterLimitsTest {
     }
 
     private ByteBuffer bloomHeader(long bytes) {
-        return header(BloomFilter.create(4, 0.01, 2, false, plenty)).putLong(20, bytes).putLong(28, bytes * Byte.SIZE);
+        return header(BloomFilter.create(4, 0.01, 2, false, plenty))
+                .putLong(20, bytes)
+                .putLong(28, bytes * Byte.SIZE);
     }
 
     private ByteBuffer cuckooHeader(long buckets, long subFilters, int expansion) {
-        return header(CuckooFilter.create(CuckooShape.of(4, 2, 20, expansion), plenty)).putLong(8, buckets).putLong(24, subFilters);
+        return header(CuckooFilter.create(CuckooShape.of(4, 2, 20, expansion), plenty))
+                .putLong(8, buckets)
+                .putLong(24, subFilters);
     }
 
     @Test
     void shouldReserveMemoryForAHeaderAtTheLimit() {
-        assertThatThrownBy(() -> BloomType.fromHeader(bloomHeader(Budget.MAX_FILTER_BYTES), noMemory)).hasMessageStartingWith("OOM");
-        assertThatThrownBy(() -> CuckooType.fromHeader(cuckooHeader(4096, 65_536, 1), noMemory)).hasMessageStartingWith("OOM");
+        assertThatThrownBy(() -> BloomType.fromHeader(bloomHeader(Budget.MAX_FILTER_BYTES), noMemory))
+                .hasMessageStartingWith("OOM");
+        assertThatThrownBy(() -> CuckooType.fromHeader(cuckooHeader(4096, 65_536, 1), noMemory))
+                .hasMessageStartingWith("OOM");
 
         assertThat(requestedBytes).containsExactly(Budget.MAX_FILTER_BYTES, Budget.MAX_FILTER_BYTES);
     }
 
     @Test
     void shouldRefuseAHeaderPastTheLimit() {
-        assertThatThrownBy(() -> BloomType.fromHeader(bloomHeader(Budget.MAX_FILTER_BYTES + 1), noMemory)).hasMessageContaining("limit");
-        assertThatThrownBy(() -> CuckooType.fromHeader(cuckooHeader(2, 65_536, 32_768), noMemory)).hasMessageContaining("limit");
+        assertThatThrownBy(() -> BloomType.fromHeader(bloomHeader(Budget.MAX_FILTER_BYTES + 1), noMemory))
+                .hasMessageContaining("limit");
+        assertThatThrownBy(() -> CuckooType.fromHeader(cuckooHeader(2, 65_536, 32_768), noMemory))
+                .hasMessageContaining("limit");
         assertThat(BloomType.fromHeader(bloomHeader(1L << 61), noMemory)).isNull();
         assertThat(CuckooType.fromHeader(cuckooHeader(2, 65_537, 1), noMemory)).isNull();
 
@@ -53,7 +61,8 @@ class FilterLimitsTest {
 
     @Test
     void shouldRefuseAnErrorRateThatUnderflows() {
-        assertThatThrownBy(() -> BloomFilter.create(1, Double.MIN_VALUE, 2, false, noMemory)).hasMessageContaining("limit");
+        assertThatThrownBy(() -> BloomFilter.create(1, Double.MIN_VALUE, 2, false, noMemory))
+                .hasMessageContaining("limit");
     }
 
     @Test
