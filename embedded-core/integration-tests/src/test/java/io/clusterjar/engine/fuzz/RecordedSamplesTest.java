@@ -33,11 +33,14 @@ class RecordedSamplesTest {
             List.of("string bitmap hyperloglog hash list set sortedset geo stream array keyspace transaction pubsub"
                     .split(" ", -1));
 
-    /** Patterns of the commands that have no successful reply in the samples, with the reasons. */
+    /** Patterns of the commands that have no successful reply in the samples, with the reasons. A null, an empty
+     * reply or 0 does not count, because a handler that finds nothing returns it too.
+     */
     private static final Map<String, String> NOT_SAMPLED = Map.of(
             ".*\\|help", "The reply is documentation.",
             "object|pubsub|xgroup|xinfo", "Only the subcommands can be executed.",
             "clusterscan|cluster.flushslot|trimslots", "It needs cluster mode.",
+            "s?publish|pubsub.(shard)?channels|pubsub.numpat", "The only client cannot also be a subscriber in RESP2.",
             "migrate", "It needs a second server.",
             "pfselftest", "It takes seconds, and tests the server's own internals.");
 

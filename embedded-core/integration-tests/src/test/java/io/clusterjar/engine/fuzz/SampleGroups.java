@@ -48,9 +48,12 @@ final class SampleGroups {
             HSET h f $value ; ( HEXPIRE | HPEXPIRE ) h 200000 FIELDS 2 f none ; HPERSIST h FIELDS 1 f
             SET $key $value ; OBJECT REFCOUNT $key
             CONFIG SET maxmemory-policy allkeys-lfu ; SET %key v ; ? OBJECT FREQ %key ; CONFIG SET maxmemory-policy noeviction
+            ZADD r 1 a 2.5 b 3 c 3 d ; ( ZRANK | ZREVRANK ) r ( a | b | d ) ( WITHSCORE )?
             XADD x 1-1 f v ; XIDMPRECORD x producer $key 1-1 ; DEL x
             MULTI ; ( SET t v EX $seconds | SET t v PX 100499 | SETEX t $seconds v | PSETEX t 100500 v ) ; TTL t ; PTTL t ; DEL t ; EXEC
             MULTI ; SET t v ; ( EXPIRE t $seconds | PEXPIRE t 100500 | GETEX t EX $seconds ) ; TTL t ; PTTL t ; DEL t ; EXEC
+            MULTI ; HSET t f v ; ( HEXPIRE t $seconds | HPEXPIRE t 100500 ) FIELDS 1 f ; HTTL t FIELDS 1 f ; HPTTL t FIELDS 1 f ; DEL t ; EXEC
+            HSET u f v ; HEXPIRE u 1000 FIELDS 1 f ; ? ( HTTL | HPTTL ) u FIELDS 1 f
             ARSET array $few ( $value )+ ; ARINFO array ; DEL array
             """;
 

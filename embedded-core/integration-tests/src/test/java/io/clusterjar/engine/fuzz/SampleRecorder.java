@@ -36,9 +36,9 @@ import org.junit.jupiter.api.Timeout;
  * {@code clusterjar.test.samples} another directory, relative to the checkout.
  */
 class SampleRecorder {
-    private static final int EPISODES = 48;
+    private static final int EPISODES = 96;
     private static final int EPISODE_STEPS = 100;
-    private static final int MAX_FILE_BYTES = 140_000;
+    private static final int MAX_FILE_BYTES = 135_000;
     /** The value of the first successful reply of a command, relative to that of any other new case. */
     private static final int COMMAND_WEIGHT = 100;
 
@@ -133,7 +133,7 @@ class SampleRecorder {
                     outcomes.put(server, outcome);
                     String command = server + " " + request.get(0) + " ";
                     keywords.forEach(keyword -> cases.add(command + keyword + kind(outcome.resp2())));
-                    if (RecordingWriter.isSuccess(outcome.resp2())) {
+                    if (RecordingWriter.hasResult(outcome.resp2())) {
                         boolean subcommand = request.size() > 1 && keywords.contains(request.get(1));
                         commands.add(command + (subcommand ? request.get(1) : ""));
                     }

@@ -7,16 +7,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats one scenario of a {@link Recording}. A request is written once for all servers that reply alike. */
 public final class RecordingWriter {
+    /** A queued command, 0, a negative status, an empty string, or an array of only nulls and negative statuses. */
+    private static final Pattern NO_RESULT =
+            Pattern.compile("(\\+QUEUED|:0|\\$0\r\n)\r\n|(\\*[0-9]+\r\n)?([$*:]-[12]\r\n)*+");
+
     private final StringBuilder text = new StringBuilder();
     private final int serverCount;
 
     /**
      * The raw replies of one server to one request. The constructor removes what the tolerances ignore, so that it
-     * cannot differ between two recordings: it sorts unordered replies, and replaces ignored values with 0.
+     * cannot differ between two recordings: it sorts unordered replies, and replaces ignored values with 1.
      */
     public record Outcome(String resp2, String resp3, Set<Tolerance> tolerances) {
         public Outcome {
@@ -37,9 +42,9 @@ public final class RecordingWriter {
         text.append("# ").append(scenario).append('\n');
     }
 
-    /** Returns true if the raw reply shows that the command was executed without an error. */
-    public static boolean isSuccess(String reply) {
-        return !reply.startsWith("-") && !reply.equals("+QUEUED\r\n");
+    /** Returns true if a raw RESP2 reply is neither an error nor the kind of reply that a missing key gives. */
+    public static boolean hasResult(String reply) {
+        return !reply.startsWith("-") && !NO_RESULT.matcher(reply).matches();
     }
 
     /** Appends a request. It does not apply to the servers that have no outcome. */

@@ -54,11 +54,11 @@ public final class Replay {
                 .toList();
     }
 
-    /** Returns the recorded requests that {@code server} executed without an error, outside a transaction. */
+    /** Returns the recorded requests whose reply from {@code server} {@link RecordingWriter#hasResult has a result}. */
     public static List<List<String>> successfulRequests(Path directory, RealServer server) {
         return recordings(directory).stream()
                 .flatMap(file -> Recording.read(file).of(server).steps().stream())
-                .filter(step -> RecordingWriter.isSuccess(step.reply(2)))
+                .filter(step -> RecordingWriter.hasResult(step.reply(2)))
                 .map(step -> step.request)
                 .toList();
     }

@@ -42,7 +42,7 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
         return tolerances.contains(Tolerance.UNORDERED) ? tree.sorted() : tree;
     }
 
-    /** Replaces the values that the tolerances ignore with 0. */
+    /** Replaces the values that the tolerances ignore with 1. */
     ReplyTree masked(Set<Tolerance> tolerances) {
         boolean keepNames = !tolerances.contains(Tolerance.TYPES);
         return keepNames && !tolerances.contains(Tolerance.SHAPE) ? this : shape(keepNames);
@@ -51,7 +51,7 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
     private ReplyTree shape(boolean keepNames) {
         List<ReplyTree> items = children;
         if (items == null) {
-            return new ReplyTree(kind, text.isEmpty() && !kind.equals("$") ? "" : "0", null);
+            return new ReplyTree(kind, text.isEmpty() && !kind.equals("$") ? "" : "1", null);
         }
         boolean named = keepNames
                 && items.size() % 2 == 0
