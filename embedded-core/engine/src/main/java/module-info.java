@@ -133,7 +133,8 @@ module io.clusterjar.engine {
             io.clusterjar.bloom,
             io.clusterjar.core,
             io.clusterjar.edge,
-            io.clusterjar.search;
+            io.clusterjar.search,
+            io.clusterjar.timeseries;
     exports io.clusterjar.engine.store to
             io.clusterjar.bloom,
             io.clusterjar.core,

@@ -130,7 +130,7 @@ final class Migration {
 
     private void restore(RespWriter out, DumpWriter payload, KeyEntry entry, boolean cluster, long nowMs) {
         long ttlMs = entry.expireAtMs() == KeyEntry.NEVER ? 0 : Math.max(1, entry.expireAtMs() - nowMs);
-        payload.write(entry.value());
+        payload.write(entry.value().withoutReferences());
         if ((long) out.length() + entry.key().length + payload.length() > MAX_REQUEST_BYTES) {
             throw Disk.failure("the keys exceed the size limit of one MIGRATE request; migrate fewer keys at a time");
         }

@@ -189,6 +189,7 @@ public final class Database {
     /** Replaces the value of a key. The TTL is removed unless {@code keepTtl} is set. */
     public void replace(KeyEntry entry, Value value, boolean keepTtl) {
         Runnable onRemoved = references == null ? null : references.removalCallback(entry);
+        KeyReferences.beforeStore(value, entry);
         boolean wasIndexed = mayBeIndexed(entry);
         keys.store(entry, value); // first: removing the TTL may move the entry, and the value may be in a page
         if (wasIndexed || value instanceof HashValue) {
@@ -204,6 +205,7 @@ public final class Database {
 
     /** Adds a key that does not exist yet. */
     public KeyEntry add(byte[] buffer, int offset, int length, Value value) {
+        KeyReferences.beforeStore(value, buffer, offset, length);
         int position = keys.add(buffer, offset, length, value);
         KeyEntry entry = new KeyEntry(this).bind(this, position, buffer, offset, length);
         if (value instanceof HashValue) {

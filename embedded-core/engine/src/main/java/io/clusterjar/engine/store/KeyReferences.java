@@ -1,5 +1,6 @@
 package io.clusterjar.engine.store;
 
+import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,19 @@ public final class KeyReferences {
     public void afterRename(Value value, byte[] from, byte[] to) {
         if (value instanceof ModuleValue module && module.moduleType().refersToKeys()) {
             modify(to, ModuleValue.class, moved -> moved.onRenamed(this, from, to));
+        }
+    }
+
+    /** Passes its key to a value that is about to be stored. */
+    static void beforeStore(Value value, byte[] buffer, int offset, int length) {
+        if (value instanceof ModuleValue module && module.moduleType().refersToKeys()) {
+            module.onAdded(Arrays.copyOfRange(buffer, offset, offset + length));
+        }
+    }
+
+    static void beforeStore(Value value, KeyEntry entry) {
+        if (value instanceof ModuleValue module && module.moduleType().refersToKeys()) {
+            module.onAdded(entry.key().clone());
         }
     }
 

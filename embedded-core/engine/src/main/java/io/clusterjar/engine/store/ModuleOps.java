@@ -35,7 +35,7 @@ public final class ModuleOps implements TypeOps<ModuleValue> {
 
     @Override
     public void writeRdb(ModuleValue value, RdbDialect dialect, RdbEncoder out) {
-        out.length(value.moduleType().id());
+        out.length(value.savedType().id());
         writeFields(value, out);
     }
 

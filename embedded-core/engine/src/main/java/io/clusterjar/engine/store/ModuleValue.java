@@ -13,7 +13,12 @@ public abstract non-sealed class ModuleValue extends Value {
 
     public abstract ModuleType moduleType();
 
-    /** Writes the fields of the value in the encoding version of its type. */
+    /** Returns the type that loads what {@link #save} writes now. It differs for state that Redis encodes otherwise. */
+    public ModuleType savedType() {
+        return moduleType();
+    }
+
+    /** Writes the fields of the value in the encoding version of its {@link #savedType}. */
     public abstract void save(ModuleOutput out);
 
     /** Writes the fields for {@code DEBUG DIGEST}. Equal values must write equal fields, whatever their history. */
@@ -34,8 +39,7 @@ public abstract non-sealed class ModuleValue extends Value {
     public ModuleValue copy() {
         ModuleFields fields = new ModuleFields();
         save(fields);
-        return moduleType()
-                .load(fields.input(), ModuleType.encodingVersionOf(moduleType().id()));
+        return savedType().load(fields.input(), ModuleType.encodingVersionOf(savedType().id()));
     }
 
     /**
@@ -45,6 +49,9 @@ public abstract non-sealed class ModuleValue extends Value {
     public ModuleValue merge(ModuleValue later) {
         return later;
     }
+
+    /** Called before the value is stored under a key, if its type {@link ModuleType#refersToKeys}. */
+    public void onAdded(byte[] key) {}
 
     /**
      * Called after {@code RENAME} has given this value another key, if its type {@link ModuleType#refersToKeys}. The

@@ -74,6 +74,14 @@ public abstract sealed class Value
         return null;
     }
 
+    /**
+     * Returns the value as {@code COPY}, {@code DUMP} and {@code MIGRATE} transfer it: without its references to other
+     * keys. The result can share data with this value, so it must not be modified or stored.
+     */
+    public Value withoutReferences() {
+        return this;
+    }
+
     /** Returns an independent copy in the same encoding. */
     public abstract Value copy();
 }

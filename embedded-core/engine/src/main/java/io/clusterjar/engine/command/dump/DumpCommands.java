@@ -34,7 +34,7 @@ public final class DumpCommands implements CommandGroup {
         try {
             payload = DumpPayload.encode(
                     call.profile().rdbDialect(),
-                    entry.value(),
+                    entry.value().withoutReferences(),
                     call.config().flag(ConfigKey.RDBCOMPRESSION),
                     call::hasMemoryFor);
         } catch (UncheckedIOException e) { // Reported to the client, so not logged.

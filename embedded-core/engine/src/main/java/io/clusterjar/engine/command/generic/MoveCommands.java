@@ -117,7 +117,7 @@ final class MoveCommands {
         if (replaces) {
             call.remove(target, key);
         }
-        Value value = entry.value().copy();
+        Value value = entry.value().withoutReferences().copy();
         add(call, target, key, value, entry.expireAtMs());
         call.changed(target, key, KeyEvent.GENERIC, "copy_to");
         notifyReplaced(call, target, key, replacedType, value);
