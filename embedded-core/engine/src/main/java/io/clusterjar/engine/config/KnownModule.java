@@ -30,7 +30,14 @@ public enum KnownModule {
             "bloom cuckoo cms topk tdigest",
             "MBbloom-- MBbloomCF CMSk-TYPE TopK-TYPE TDIS-TYPE"),
     TIMESERIES(
-            "timeseries", "TimeSeries", "TimeSeriesModule", "redistimeseries", "ts.", "ts-", "timeseries", "TSDB-TYPE cj-tsrule"),
+            "timeseries",
+            "TimeSeries",
+            "TimeSeriesModule",
+            "redistimeseries",
+            "ts.",
+            "ts-",
+            "timeseries",
+            "TSDB-TYPE cj-tsrule"),
     /** Built into Redis 8, so it has no file. */
     VECTOR_SET(
             "vectorset",

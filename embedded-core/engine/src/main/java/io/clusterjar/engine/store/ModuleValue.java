@@ -39,7 +39,8 @@ public abstract non-sealed class ModuleValue extends Value {
     public ModuleValue copy() {
         ModuleFields fields = new ModuleFields();
         save(fields);
-        return savedType().load(fields.input(), ModuleType.encodingVersionOf(savedType().id()));
+        return savedType()
+                .load(fields.input(), ModuleType.encodingVersionOf(savedType().id()));
     }
 
     /**

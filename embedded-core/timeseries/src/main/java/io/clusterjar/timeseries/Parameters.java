@@ -1,0 +1,103 @@
+package io.clusterjar.timeseries;
+
+import io.clusterjar.engine.config.InvalidConfigException;
+import io.clusterjar.engine.config.ModuleParameter;
+import io.clusterjar.engine.config.ModuleSettings;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Numbers;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/** The {@code ts-*} parameters, which apply to new series. */
+final class Parameters {
+    private static final int SHOWN_DECIMALS = 6;
+
+    private static final ModuleParameter POLICY =
+            ModuleParameter.text("ts-duplicate-policy", "block", Parameters::normalizePolicy);
+    private static final ModuleParameter COMPACTION =
+            ModuleParameter.text("ts-compaction-policy", "", DefaultRule::normalize);
+    private static final ModuleParameter ENCODING =
+            ModuleParameter.text("ts-encoding", "compressed", Parameters::normalizeEncoding);
+    private static final ModuleParameter RETENTION =
+            ModuleParameter.number("ts-retention-policy", 0, 0, Long.MAX_VALUE);
+    private static final ModuleParameter CHUNK_SIZE =
+            ModuleParameter.text("ts-chunk-size-bytes", "4096", Parameters::normalizeChunkSize);
+    private static final ModuleParameter IGNORED_GAP =
+            ModuleParameter.number("ts-ignore-max-time-diff", 0, 0, Long.MAX_VALUE);
+    private static final ModuleParameter IGNORED_CHANGE =
+            ModuleParameter.text("ts-ignore-max-val-diff", "0.000000", Parameters::normalizeChange);
+
+    static final List<ModuleParameter> ALL = List.of(
+            POLICY,
+            COMPACTION,
+            ModuleParameter.number("ts-num-threads", 3, 1, 16).fixed(),
+            ENCODING,
+            RETENTION,
+            CHUNK_SIZE,
+            IGNORED_GAP,
+            IGNORED_CHANGE,
+            ModuleParameter.text("ts-libmr-protocol", "INTERNAL").fixed());
+
+    private Parameters() {}
+
+    static Settings defaults(ModuleSettings values) {
+        return new Settings(
+                values.number(RETENTION),
+                (int) values.number(CHUNK_SIZE),
+                values.text(ENCODING).equals("compressed"),
+                Objects.requireNonNull(DuplicatePolicy.named(values.text(POLICY))),
+                values.number(IGNORED_GAP),
+                Double.parseDouble(values.text(IGNORED_CHANGE)));
+    }
+
+    static List<DefaultRule> defaultRules(ModuleSettings values) {
+        return DefaultRule.parseAll(values.text(COMPACTION));
+    }
+
+    private static String normalizePolicy(String value) {
+        DuplicatePolicy policy = DuplicatePolicy.named(value);
+        if (policy == null) {
+            throw new InvalidConfigException("Invalid duplicate policy: " + value);
+        }
+        return policy.lowerCaseName();
+    }
+
+    private static String normalizeEncoding(String value) {
+        if (!value.equalsIgnoreCase("compressed") && !value.equalsIgnoreCase("uncompressed")) {
+            throw new InvalidConfigException("Invalid encoding: " + value);
+        }
+        return value.toLowerCase(Locale.ROOT);
+    }
+
+    private static String normalizeChunkSize(String value) {
+        byte[] text = Bytes.latin1(value);
+        if (!Numbers.isLong(text, 0, text.length)) {
+            throw new InvalidConfigException("argument couldn't be parsed into an integer");
+        }
+        long bytes = Long.parseLong(value);
+        if (bytes < Settings.MIN_CHUNK_BYTES || bytes > Settings.MAX_CHUNK_BYTES) {
+            throw new InvalidConfigException("argument must be between " + Settings.MIN_CHUNK_BYTES + " and "
+                    + Settings.MAX_CHUNK_BYTES + " inclusive");
+        }
+        if (!Settings.isChunkSize(bytes)) {
+            throw new InvalidConfigException(Settings.INVALID_CHUNK_SIZE);
+        }
+        return value;
+    }
+
+    /** Shows six decimals as Redis does, and more only where six would change the value. */
+    private static String normalizeChange(String value) {
+        String error = "Invalid value for `ts-ignore-max-val-diff`";
+        if (!WriteArguments.isNumber(value)) {
+            throw new InvalidConfigException(error);
+        }
+        double change = Double.parseDouble(value);
+        if (change < 0) {
+            throw new InvalidConfigException(error + ". Value must not be negative");
+        }
+        BigDecimal decimal = new BigDecimal(Numbers.formatDouble(change));
+        return decimal.setScale(Math.max(SHOWN_DECIMALS, decimal.scale())).toPlainString();
+    }
+}
