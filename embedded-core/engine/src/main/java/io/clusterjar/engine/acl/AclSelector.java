@@ -306,6 +306,11 @@ public final class AclSelector {
                                 (pattern.access & READ) != 0 && pattern.glob.length == 1 && pattern.glob[0] == '*');
     }
 
+    boolean mayReadKey(byte[] key) {
+        return anyKey
+                || keys.stream().anyMatch(pattern -> (pattern.access & READ) != 0 && Glob.matches(pattern.glob, key));
+    }
+
     /** Returns true if a pattern matches a prefix and ends with a wildcard, which then matches any suffix. */
     boolean mayReadPrefix(byte[] prefix) {
         for (KeyPattern pattern : keys) {

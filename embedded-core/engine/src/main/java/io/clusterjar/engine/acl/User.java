@@ -239,6 +239,11 @@ public final class User {
         return false;
     }
 
+    /** Returns true if one selector allows reading a key. */
+    public boolean mayReadKey(byte[] key) {
+        return unrestricted || selectors.stream().anyMatch(selector -> selector.mayReadKey(key));
+    }
+
     /** Returns true if one selector allows reading every key with a prefix. */
     public boolean mayReadPrefix(byte[] prefix) {
         return unrestricted || selectors.stream().anyMatch(selector -> selector.mayReadPrefix(prefix));

@@ -69,7 +69,10 @@ public interface Call {
         return true;
     }
 
-    /** Returns true if the caller's ACL rules allow this command with another key as its first argument. */
+    /**
+     * Returns true if the caller's ACL rules allow this command with another key as its first argument. For a command
+     * without key arguments, returns true if they allow reading the key.
+     */
     default boolean canReadKey(byte[] key) {
         return true;
     }

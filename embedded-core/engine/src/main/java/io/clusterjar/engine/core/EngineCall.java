@@ -415,8 +415,12 @@ public final class EngineCall implements Call {
 
     @Override
     public boolean canReadKey(byte[] key) {
-        return !caller().isRestricted()
-                || session().user().checkPermissions(command(), Args.of(args.copy(0), key), db.index()) == null;
+        if (!caller().isRestricted()) {
+            return true;
+        }
+        return command().hasKeys()
+                ? session().user().checkPermissions(command(), Args.of(args.copy(0), key), db.index()) == null
+                : session().user().mayReadKey(key);
     }
 
     @Override
