@@ -21,6 +21,22 @@ final class SampleReplies {
         }
     }
 
+    /** Writes the rows as an array, each row as its timestamp and its values. */
+    static void rows(Reply reply, Rows rows) {
+        reply.array(rows.size());
+        for (int row = 0; row < rows.size(); row++) {
+            row(reply, rows, row);
+        }
+    }
+
+    static void row(Reply reply, Rows rows, int row) {
+        reply.array(1 + rows.columns());
+        reply.integer(rows.timestamp(row));
+        for (int column = 0; column < rows.columns(); column++) {
+            value(reply, rows.value(row, column));
+        }
+    }
+
     /** Formats a value for RESP2: plain from 1 to below 1e16, and otherwise like {@code 2.5E-1}. */
     static String format(double value) {
         double magnitude = Math.abs(value);

@@ -1,6 +1,8 @@
 package io.clusterjar.timeseries;
 
+import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.config.ModuleParameter;
+import io.clusterjar.engine.module.KeyspaceListener;
 import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.module.ModuleInstance;
 import io.clusterjar.engine.module.ServerModule;
@@ -39,7 +41,7 @@ public final class TimeSeriesModule implements ServerModule {
 
     @Override
     public List<String> commandFiles() {
-        return List.of("series.commands");
+        return List.of("series.commands", "queries.commands");
     }
 
     @Override
@@ -49,6 +51,23 @@ public final class TimeSeriesModule implements ServerModule {
 
     @Override
     public ModuleInstance start(ModuleContext context) {
-        return () -> List.of(new SeriesCommands());
+        LabelIndexes indexes = new LabelIndexes();
+        List<CommandGroup> commands = List.of(new SeriesCommands(), new QueryCommands(context, indexes));
+        return new ModuleInstance() {
+            @Override
+            public List<CommandGroup> commands() {
+                return commands;
+            }
+
+            @Override
+            public KeyspaceListener listener() {
+                return indexes;
+            }
+
+            @Override
+            public void reset() {
+                indexes.onLoaded();
+            }
+        };
     }
 }
