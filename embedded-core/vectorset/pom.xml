@@ -23,10 +23,6 @@
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-engine</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-json</artifactId>
-    </dependency>
 
     <dependency>
       <groupId>io.clusterjar</groupId>
