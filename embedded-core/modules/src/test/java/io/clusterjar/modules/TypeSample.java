@@ -77,7 +77,7 @@ record TypeSample(RedisModule module, ModuleType type, Commands commands) {
             RedisModule module =
                     RedisModule.valueOf(KnownModule.ofId(service.id()).name());
             for (ModuleType type : service.types()) {
-                if (type.name().matches(selected)) {
+                if (!type.isEncodingOnly() && type.name().matches(selected)) {
                     samples.add(new TypeSample(module, type, Commands.of(type)));
                 }
             }

@@ -91,7 +91,7 @@ final class CommandDocs {
         List<Note> notes = new ArrayList<>();
         for (String note = takeText(lines, field); !note.isEmpty(); note = takeText(lines, field)) {
             int space = note.indexOf(' ');
-            notes.add(new Note(note.substring(0, space), note.substring(space + 1)));
+            notes.add(space < 0 ? new Note(note, "") : new Note(note.substring(0, space), note.substring(space + 1)));
         }
         return notes;
     }

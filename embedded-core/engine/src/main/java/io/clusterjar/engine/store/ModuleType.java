@@ -89,6 +89,11 @@ public abstract class ModuleType {
         return false;
     }
 
+    /** Returns true if this is only the {@link ModuleValue#savedType} of values that have another type. */
+    public boolean isEncodingOnly() {
+        return false;
+    }
+
     /** Returns true for auxiliary data, which belongs to the {@link Keyspace} and is never the value of a key. */
     public boolean isAuxiliary() {
         return false;
