@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 
 /** Changes the samples of a source series, and keeps the destinations of its rules up to date. */
 final class Compaction {
-    /** An upper bound of the memory that a new chunk or a rule's result usually takes. */
-    private static final int WRITE_BYTES = 512;
+    /** The memory to reserve for a new chunk, and for the result of each rule. */
+    static final int WRITE_BYTES = 512;
 
     private final Call call;
     private final byte[] key;

@@ -36,7 +36,7 @@ final class Creation {
                 throw WriteArguments.error("in a cluster, ts-compaction-policy requires a hash tag in the key");
             }
         }
-        call.reserveMemory((series.memoryBytes() + 2L * key.length) * (1 + 2L * rules.size()));
+        call.reserveMemory((series.memoryBytes() + Compaction.WRITE_BYTES + 2L * key.length) * (1 + 2L * rules.size()));
         call.put(1, series, false);
         if (rules.isEmpty() && defaults.equals(Settings.DEFAULT)) {
             return false;

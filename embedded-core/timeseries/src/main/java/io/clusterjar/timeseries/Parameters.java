@@ -13,6 +13,8 @@ import java.util.Objects;
 /** The {@code ts-*} parameters, which apply to new series. */
 final class Parameters {
     private static final int SHOWN_DECIMALS = 6;
+    /** Redis cuts a module's configuration error off at this length. */
+    private static final int REDIS_ERROR_CHARS = 255;
 
     private static final ModuleParameter POLICY =
             ModuleParameter.text("ts-duplicate-policy", "block", Parameters::normalizePolicy);
@@ -95,7 +97,8 @@ final class Parameters {
         }
         double change = Double.parseDouble(value);
         if (change < 0) {
-            throw new InvalidConfigException(error + ". Value must not be negative");
+            String text = error + ". Value must be in the range [0.000000 .. " + new BigDecimal(Double.MAX_VALUE);
+            throw new InvalidConfigException(text.substring(0, REDIS_ERROR_CHARS));
         }
         BigDecimal decimal = new BigDecimal(Numbers.formatDouble(change));
         return decimal.setScale(Math.max(SHOWN_DECIMALS, decimal.scale())).toPlainString();

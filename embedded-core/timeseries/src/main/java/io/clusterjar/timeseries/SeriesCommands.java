@@ -3,6 +3,7 @@ package io.clusterjar.timeseries;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
+import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.protocol.Args;
@@ -11,6 +12,8 @@ import java.util.List;
 /** Dispatches the commands for single series, and implements those that define series and rules. */
 final class SeriesCommands implements CommandGroup {
     private enum Handler implements CommandDefinition {
+        TIMESERIES_CLUSTERSET,
+        TIMESERIES_REFRESHCLUSTER,
         TS_ADD,
         TS_ALTER,
         TS_CREATE,
@@ -32,6 +35,10 @@ final class SeriesCommands implements CommandGroup {
     @Override
     public CallOutcome run(CommandDefinition definition, Call call) {
         return switch ((Handler) definition) {
+            case TIMESERIES_CLUSTERSET ->
+                throw new CommandError(
+                        "ERR timeseries.CLUSTERSET is not supported: queries follow the cluster's slots");
+            case TIMESERIES_REFRESHCLUSTER -> call.reply().ok(); // Each query reads the current topology.
             case TS_ADD -> SampleWrites.add(call);
             case TS_ALTER -> alter(call);
             case TS_CREATE -> create(call);

@@ -29,6 +29,11 @@ final class SeriesType extends ModuleType {
         return true;
     }
 
+    @Override
+    public boolean isEncodingOnly() {
+        return name().startsWith(OWN_PREFIX);
+    }
+
     static void save(Series series, boolean linked, ModuleOutput out) {
         Settings settings = series.settings();
         out.string(series.name());
@@ -100,7 +105,7 @@ final class SeriesType extends ModuleType {
             }
             series.chunks().add(chunk);
         }
-        if (name().equals(LINKED.name())) {
+        if (isEncodingOnly()) {
             loadLinks(in, series);
         }
         return series;
@@ -120,8 +125,7 @@ final class SeriesType extends ModuleType {
         double ignoredChange = in.float64();
         if (retentionMs < 0
                 || !Settings.isChunkSize(chunkBytes)
-                || encoding < UNCOMPRESSED
-                || encoding > (UNCOMPRESSED | COMPRESSED)
+                || (encoding != UNCOMPRESSED && encoding != COMPRESSED)
                 || policy < 0
                 || policy >= DuplicatePolicy.values().length
                 || ignoredGapMs < 0

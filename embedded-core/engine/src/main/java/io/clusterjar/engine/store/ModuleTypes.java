@@ -51,7 +51,9 @@ public final class ModuleTypes {
     /** Returns true if a key can have a type of this name, in any case. */
     public boolean hasKeyType(String name) {
         return types.stream()
-                .anyMatch(type -> !type.isAuxiliary() && !type.isEncodingOnly() && type.name().equalsIgnoreCase(name));
+                .anyMatch(type -> !type.isAuxiliary()
+                        && !type.isEncodingOnly()
+                        && type.name().equalsIgnoreCase(name));
     }
 
     public List<ModuleType> all() {
