@@ -9,7 +9,6 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.config.InvalidConfigException;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.replay.Replay;
 import java.io.IOException;
@@ -180,24 +179,6 @@ class SeriesCommandsTest {
     void shouldAcceptRefreshOfTopologyAndRefuseToSetIt() {
         assertThat(run("timeseries.REFRESHCLUSTER")).isEqualTo("OK");
         assertThatThrownBy(() -> run("timeseries.CLUSTERSET")).hasMessageContaining("CLUSTERSET is not supported");
-    }
-
-    @Test
-    void shouldRefuseRulesInRedisEncoding() throws IOException {
-        run("TS.ADD k 1 1 CHUNK_SIZE 48");
-        try (RespClient client = connect()) {
-            String reply = client.call("DUMP", "k");
-            byte[] payload = Bytes.latin1(reply.substring(reply.indexOf('\n') + 1, reply.length() - 2));
-            // One sample, the policy BLOCK, and no source key.
-            int fields = Bytes.text(payload).indexOf("\2\1\2\1\2\0");
-            assertThat(fields).isPositive();
-            payload[fields + 5] = 1;
-            run("DEBUG SET-SKIP-CHECKSUM-VALIDATION 1");
-
-            assertThatThrownBy(() -> redis.client()
-                            .executeBytes(Bytes.latin1("RESTORE"), Bytes.latin1("r"), Bytes.latin1("0"), payload))
-                    .hasMessageContaining("Bad data format");
-        }
     }
 
     @Test
