@@ -186,6 +186,15 @@ final class Chunks {
         return count;
     }
 
+    /** Returns the number of samples in the chunks that a write to a closed interval touches. */
+    long samplesToDecode(long from, long to) {
+        long count = 0;
+        for (Chunk chunk : overlapping(from, byStart.isEmpty() ? to : Math.max(to, byStart.firstKey())).values()) {
+            count += chunk.count();
+        }
+        return count;
+    }
+
     private NavigableMap<Long, Chunk> overlapping(long from, long to) {
         if (from > to) {
             return Collections.emptyNavigableMap();

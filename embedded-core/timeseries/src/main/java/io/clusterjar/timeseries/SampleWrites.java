@@ -31,7 +31,7 @@ final class SampleWrites {
         DuplicatePolicy policy = series.settings().policy();
         policy = creates ? policy : arguments.policy("on_duplicate", policy);
         try {
-            if (!store(call, 1, series, new Sample(timestamp, value), policy)) {
+            if (!store(call, 1, series, new Sample(timestamp, value), policy, new WriteBudget(call))) {
                 return call.reply().integer(series.lastTimestamp());
             }
         } finally {
@@ -52,18 +52,14 @@ final class SampleWrites {
             throw arguments.wrongArity();
         }
         List<byte[]> stored = new ArrayList<>(List.of(Bytes.latin1("TS.MADD")));
+        WriteBudget budget = new WriteBudget(call);
         call.reply().array(args.count() / SAMPLE_ARGUMENTS);
         for (int i = 1; i < args.count(); i += SAMPLE_ARGUMENTS) {
             try {
                 double value = arguments.sampleValue(i + 2);
                 long timestamp = arguments.timestamp(i + 1);
                 Series series = target(call, i);
-                boolean added = store(
-                        call,
-                        i,
-                        series,
-                        new Sample(timestamp, value),
-                        series.settings().policy());
+                boolean added = store(call, i, series, new Sample(timestamp, value), series.settings().policy(), budget);
                 if (added && call.hasPropagationTarget()) {
                     Collections.addAll(stored, args.copy(i), Bytes.decimal(timestamp), args.copy(i + 2));
                 }
@@ -99,7 +95,8 @@ final class SampleWrites {
         if (Double.isNaN(series.lastValue())) {
             throw WriteArguments.error("cannot increment/decrement NaN value");
         }
-        if (store(call, 1, series, new Sample(timestamp, series.lastValue() + change), DuplicatePolicy.LAST)) {
+        Sample sample = new Sample(timestamp, series.lastValue() + change);
+        if (store(call, 1, series, sample, DuplicatePolicy.LAST, new WriteBudget(call))) {
             List<byte[]> command = new ArrayList<>(Arrays.asList(call.args().toArray()));
             command.set(0, Bytes.latin1(name));
             if (at == WriteArguments.ABSENT) {
@@ -118,6 +115,9 @@ final class SampleWrites {
         long from = arguments.bound(2, "-", 0, "wrong fromTimestamp");
         long to = arguments.bound(3, "+", Long.MAX_VALUE, "wrong toTimestamp");
         Series series = SeriesKeys.requireForWrite(call, 1);
+        WriteBudget budget = new WriteBudget(call);
+        budget.charge(series, from);
+        budget.charge(series, Math.min(to, series.lastTimestamp()));
         long deleted = new Compaction(call, call.args().copy(1), series).delete(from, to);
         call.changed(1, KeyEvent.MODULE, "ts.del");
         return call.reply().integer(deleted);
@@ -132,13 +132,14 @@ final class SampleWrites {
     }
 
     /** Stores a sample and signals the change. Returns false if {@code IGNORE} drops it, and throws if it is refused. */
-    private static boolean store(Call call, int keyIndex, Series series, Sample sample, DuplicatePolicy policy) {
+    private static boolean store(Call call, int keyIndex, Series series, Sample sample, DuplicatePolicy policy, WriteBudget budget) {
         if (sample.timestamp() < series.retainedFrom()) {
             throw WriteArguments.error("Timestamp is older than retention");
         }
         if (policy == DuplicatePolicy.LAST && isIgnored(series, sample)) {
             return false;
         }
+        budget.charge(series, sample.timestamp());
         Sample old = series.find(sample.timestamp());
         double value = old == null ? sample.value() : policy.resolve(old.value(), sample.value());
         byte[] key = call.args().copy(keyIndex);

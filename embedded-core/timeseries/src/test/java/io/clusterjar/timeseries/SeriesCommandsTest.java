@@ -182,14 +182,23 @@ class SeriesCommandsTest {
     }
 
     @Test
-    void shouldLimitRules() {
+    void shouldLimitRulesAndRecomputation() {
         run("TS.CREATE k");
+        long samples = WriteBudget.MAX_SAMPLES / Series.MAX_RULES + 1;
+        StringBuilder batch = new StringBuilder("TS.MADD");
+        for (long timestamp = 1; timestamp <= samples; timestamp++) {
+            batch.append(" k ").append(timestamp).append(" 0");
+        }
+        run(batch.toString());
         String script = "for i = 1, ARGV[1] do redis.call('TS.CREATE', i)"
-                + " redis.call('TS.CREATERULE', 'k', i, 'AGGREGATION', 'sum', 10) end";
+                + " redis.call('TS.CREATERULE', 'k', i, 'AGGREGATION', 'sum', 1000000) end";
         master.execute("EVAL", script, "0", "" + Series.MAX_RULES);
         run("TS.CREATE d");
 
         assertThatThrownBy(() -> run("TS.CREATERULE k d AGGREGATION sum 10")).hasMessageContaining("at most 1024");
+        assertThatThrownBy(() -> run("TS.ADD k 0 1")).hasMessageContaining("at most 200000000");
+        assertThatThrownBy(() -> run("TS.DEL k 1 1")).hasMessageContaining("at most 200000000");
+        assertThat(run("TS.ADD k 500000 1")).isEqualTo("500000");
     }
 
     @Test
