@@ -189,7 +189,8 @@ final class Chunks {
     /** Returns the number of samples in the chunks that a write to a closed interval touches. */
     long samplesToDecode(long from, long to) {
         long count = 0;
-        for (Chunk chunk : overlapping(from, byStart.isEmpty() ? to : Math.max(to, byStart.firstKey())).values()) {
+        for (Chunk chunk : overlapping(from, byStart.isEmpty() ? to : Math.max(to, byStart.firstKey()))
+                .values()) {
             count += chunk.count();
         }
         return count;

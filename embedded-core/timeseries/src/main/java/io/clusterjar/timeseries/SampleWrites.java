@@ -59,7 +59,13 @@ final class SampleWrites {
                 double value = arguments.sampleValue(i + 2);
                 long timestamp = arguments.timestamp(i + 1);
                 Series series = target(call, i);
-                boolean added = store(call, i, series, new Sample(timestamp, value), series.settings().policy(), budget);
+                boolean added = store(
+                        call,
+                        i,
+                        series,
+                        new Sample(timestamp, value),
+                        series.settings().policy(),
+                        budget);
                 if (added && call.hasPropagationTarget()) {
                     Collections.addAll(stored, args.copy(i), Bytes.decimal(timestamp), args.copy(i + 2));
                 }
@@ -132,7 +138,8 @@ final class SampleWrites {
     }
 
     /** Stores a sample and signals the change. Returns false if {@code IGNORE} drops it, and throws if it is refused. */
-    private static boolean store(Call call, int keyIndex, Series series, Sample sample, DuplicatePolicy policy, WriteBudget budget) {
+    private static boolean store(
+            Call call, int keyIndex, Series series, Sample sample, DuplicatePolicy policy, WriteBudget budget) {
         if (sample.timestamp() < series.retainedFrom()) {
             throw WriteArguments.error("Timestamp is older than retention");
         }

@@ -23,7 +23,9 @@ final class WriteBudget {
             add(series.chunks().samplesToDecode(timestamp, timestamp));
         }
         for (Rule rule : series.rules()) {
-            add(series.chunks().samplesToDecode(rule.buckets().start(timestamp), rule.buckets().last(timestamp)));
+            add(series.chunks()
+                    .samplesToDecode(
+                            rule.buckets().start(timestamp), rule.buckets().last(timestamp)));
         }
     }
 
