@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs frameworks that need JSON and Search. Each has its own Maven project, because their dependencies conflict. */
+/** Runs frameworks that need modules. Each has its own Maven project, because their dependencies conflict. */
 @Tag("slow")
 @Tag("once")
 @Timeout(value = SnippetProject.TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
@@ -28,7 +28,7 @@ class ModuleFrameworksTest {
     @Test
     void shouldRunTheRepositoriesOfRedisOmSpring() throws Exception {
         SnippetProject.named("redis-om")
-                .verify(directory, "RepositoriesTest.shouldQueryDocuments", "RepositoriesTest.shouldQueryHashes");
+                .verify(directory, "RepositoriesTest.shouldQueryDocuments", "RepositoriesTest.shouldQueryHashes", "RepositoriesTest.shouldQueryFiltersAndSketches");
     }
 
     @Test

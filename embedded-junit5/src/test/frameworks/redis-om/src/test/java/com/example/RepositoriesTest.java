@@ -1,11 +1,14 @@
 package com.example;
 
+import static io.clusterjar.RedisModule.BLOOM;
 import static io.clusterjar.RedisModule.JSON;
 import static io.clusterjar.RedisModule.SEARCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.customers.Customer;
 import com.example.customers.Customers;
+import com.example.customers.Visit;
+import com.example.customers.Visits;
 import com.example.products.Product;
 import com.example.products.Product$;
 import com.example.products.Products;
@@ -13,6 +16,7 @@ import com.redis.om.spring.annotations.EnableRedisDocumentRepositories;
 import com.redis.om.spring.annotations.EnableRedisEnhancedRepositories;
 import com.redis.om.spring.annotations.ReducerFunction;
 import com.redis.om.spring.autocomplete.Suggestion;
+import com.redis.om.spring.countmin.CountMinAspect;
 import com.redis.om.spring.search.stream.EntityStream;
 import com.redis.om.spring.tuple.Tuples;
 import io.clusterjar.ClusterNode;
@@ -29,6 +33,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.geo.Distance;
@@ -48,6 +53,7 @@ class RepositoriesTest {
     @EnableAutoConfiguration
     @EnableRedisDocumentRepositories(basePackages = "com.example.products")
     @EnableRedisEnhancedRepositories(basePackages = "com.example.customers")
+    @Import(CountMinAspect.class) // Redis OM scans for its other aspects, but not for this one.
     static class Shop {}
 
     private void start(String... properties) {
@@ -78,7 +84,7 @@ class RepositoriesTest {
     }
 
     @Test
-    @RedisStandalone(modules = {JSON, SEARCH})
+    @RedisStandalone(modules = {JSON, SEARCH, BLOOM})
     void shouldQueryDocuments(EmbeddedRedis redis) {
         start(redis);
 
@@ -127,7 +133,7 @@ class RepositoriesTest {
     }
 
     @Test
-    @RedisStandalone(modules = {JSON, SEARCH})
+    @RedisStandalone(modules = {JSON, SEARCH, BLOOM})
     void shouldQueryHashes(EmbeddedRedis redis) {
         start(redis);
 
@@ -143,7 +149,25 @@ class RepositoriesTest {
     }
 
     @Test
-    @RedisSentinel(modules = {JSON, SEARCH})
+    @RedisStandalone(modules = {JSON, SEARCH, BLOOM})
+    void shouldQueryFiltersAndSketches(EmbeddedRedis redis) {
+        start(redis);
+        Visits visits = context.getBean(Visits.class);
+        visits.save(new Visit("ann", "s1", "home"));
+        visits.save(new Visit("bob", "s2", "home"));
+
+        assertThat(visits.existsByVisitor("ann")).isTrue();
+        assertThat(visits.existsByVisitor("eve")).isFalse();
+        assertThat(visits.existsBySession("s2")).isTrue();
+        assertThat(visits.existsBySession("s3")).isFalse();
+        assertThat(visits.countByPage("home")).isEqualTo(2);
+        assertThat(List.of("visitors", "sessions", "pages"))
+                .extracting(key -> String.valueOf(redis.node(0).execute("TYPE", key)))
+                .containsExactly("MBbloom--", "MBbloomCF", "CMSk-TYPE");
+    }
+
+    @Test
+    @RedisSentinel(modules = {JSON, SEARCH, BLOOM})
     void shouldQueryAfterASentinelFailover(EmbeddedSentinel redis) {
         start(
                 "spring.data.redis.sentinel.master=mymaster",
