@@ -33,11 +33,18 @@ final class ForkedServer implements AutoCloseable {
 
     /** Starts the server with additional environment variables. */
     static ForkedServer start(Path directory, Map<String, String> environment, String... arguments) throws IOException {
-        return start(
-                directory,
-                environment,
-                List.of("-cp", absolute(System.getProperty("java.class.path")), Main.class.getName()),
-                arguments);
+        return start(directory, environment, launchFromClassPath(), arguments);
+    }
+
+    /** Starts the server with a heap other than the default of 64 MB. */
+    static ForkedServer startWithHeap(int heapMb, Path directory, String... arguments) throws IOException {
+        List<String> launch = new ArrayList<>(launchFromClassPath());
+        launch.add(0, "-Xmx" + heapMb + "m");
+        return start(directory, launch, arguments);
+    }
+
+    private static List<String> launchFromClassPath() {
+        return List.of("-cp", absolute(System.getProperty("java.class.path")), Main.class.getName());
     }
 
     /** Starts the server with the JVM options that locate and name the main class. */

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.bloom.BloomModule;
+import io.clusterjar.timeseries.TimeSeriesModule;
+import io.clusterjar.vectorset.VectorSetModule;
 import io.clusterjar.json.JsonModule;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.runtime.RealTimeRuntime;
@@ -58,20 +61,20 @@ class ModulePathTest {
     }
 
     @Test
-    void shouldFindJsonAndSearchOnTheModulePath(@TempDir Path directory) throws Exception {
+    void shouldFindEveryModuleOnTheModulePath(@TempDir Path directory) throws Exception {
         int port = ForkedServer.freePorts(1).get(0);
         List<String> launch = List.of(
                 "-p",
-                modulePath(JsonModule.class, SearchModule.class),
+                modulePath(JsonModule.class, SearchModule.class, BloomModule.class, TimeSeriesModule.class, VectorSetModule.class),
                 "-m",
                 "io.clusterjar.server/io.clusterjar.server.Main");
-        String arguments = "--bind 127.0.0.1 --port " + port + " --modules json --loadmodule /absent/redisearch.so";
+        String arguments = "--bind 127.0.0.1 --port " + port + " --modules all --loadmodule /absent/redisearch.so";
 
         try (ForkedServer server = ForkedServer.start(directory, launch, arguments.split(" ", -1))) {
             server.awaitLine("Ready to accept connections");
             try (Jedis jedis = ForkedServer.client(port)) {
-                assertThat(jedis.commandInfo("json.set", "FT.SEARCH").values())
-                        .hasSize(2)
+                assertThat(jedis.commandInfo("json.set", "FT.SEARCH", "BF.ADD", "TS.ADD", "VADD").values())
+ .hasSize(5)
                         .doesNotContainNull();
             }
         }
@@ -80,7 +83,7 @@ class ModulePathTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --modules json             | add the dependency io.clusterjar:clusterjar-json
-            --modules=json,graph       | --modules=graph is not one of [json, search]
+            --modules=json,graph       | --modules=graph is not one of [json, search, bloom, timeseries, vectorset, all]
             --modules json --sentinel  | --modules cannot be combined with --sentinel
             """)
     void shouldExitWhenAModuleCannotBeLoaded(String option, String message, @TempDir Path directory) throws Exception {

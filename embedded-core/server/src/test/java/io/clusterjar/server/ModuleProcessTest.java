@@ -2,6 +2,7 @@ package io.clusterjar.server;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** Runs JSON and Search in server processes, which have small heaps and share no credentials. */
+/** Runs the modules in server processes, which have small heaps and share no credentials. */
 @Tag("slow")
 class ModuleProcessTest {
     private static final String OK = "OK";
@@ -67,6 +68,53 @@ class ModuleProcessTest {
 
             run(client, "DEL large");
             assertThat(run(client, "FT.SEARCH early @t7:{a1} NOCONTENT")).isEqualTo("[1, small]");
+        }
+    }
+
+    @Test
+    void shouldRefuseEnormousValuesAndRangesAndKeepServing() throws IOException {
+        int port = ForkedServer.freePorts(1).get(0);
+        try (ForkedServer server = ForkedServer.startWithHeap(128, directory, arguments(port, ""));
+                Jedis client = connect(server, port)) {
+            run(client, "TS.ADD sparse 1 1 LABELS kind sparse");
+            run(client, "TS.ADD sparse 9000000000000000 2");
+            run(client, "TDIGEST.CREATE digest");
+            run(client, "VADD vectors VALUES 2 1 1 a");
+
+            for (String request : List.of(
+                    "BF.RESERVE k 0.0001 100000000",
+                    "BF.RESERVE k 1e-300 1000000000",
+                    "BF.INSERT k CAPACITY 1000000000 ITEMS a",
+                    "CF.RESERVE k 1000000000",
+                    "CF.INSERT k CAPACITY 1000000000 ITEMS a",
+                    "CMS.INITBYDIM k 10000000 10",
+                    "CMS.INITBYDIM k 4294967296 4294967296",
+                    "CMS.INITBYPROB k 0.00000001 0.0001",
+                    "TOPK.RESERVE k 100000000",
+                    "TOPK.RESERVE k 10 10000000 10 0.9",
+                    "TDIGEST.CREATE k COMPRESSION 100000000",
+                    "TDIGEST.MERGE k 1 digest COMPRESSION 100000000",
+                    "TS.CREATE k CHUNK_SIZE 1073741824",
+                    "TS.RANGE sparse - + AGGREGATION sum 1 EMPTY",
+                    "TS.REVRANGE sparse - + AGGREGATION twa 1 EMPTY",
+                    "TS.MRANGE - + AGGREGATION last 1 EMPTY FILTER kind=sparse",
+                    "VADD k VALUES 2000000000 1 a",
+                    "VADD k REDUCE 60000 VALUES 60000 " + "1 ".repeat(60_000) + "a",
+                    "VRANDMEMBER vectors -2000000000")) {
+                String[] words = request.split(" ", -1);
+                assertThatThrownBy(() -> send(client, words), "%.60s", request)
+                        .as("%.60s", request)
+                        .isInstanceOf(JedisDataException.class)
+                        .hasMessageNotContaining("unknown command");
+                assertThat(client.exists("k")).as("%.60s", request).isFalse();
+            }
+
+            // The second filter of this chain would have 32,768 times the capacity of the first.
+            run(client, "BF.RESERVE chain 0.0000001 2000 EXPANSION 32768");
+            IntStream.range(0, 2000).forEach(i -> run(client, "BF.ADD chain " + i));
+            assertThatThrownBy(() -> send(client, "BF.ADD", "chain", "more")).isInstanceOf(JedisDataException.class);
+            assertThat(run(client, "BF.CARD chain")).isEqualTo("2000");
+            assertThat(run(client, "TS.GET sparse")).isEqualTo("[9000000000000000, 2]");
         }
     }
 
@@ -120,10 +168,11 @@ class ModuleProcessTest {
     }
 
     private ForkedServer start(int port, String options) throws IOException {
-        String arguments = "--bind 127.0.0.1 --port " + port + " --modules json,search " + options;
-        return ForkedServer.start(
-                Files.createDirectory(directory.resolve("node-" + port)),
-                arguments.strip().split(" ", -1));
+        return ForkedServer.start(Files.createDirectory(directory.resolve("node-" + port)), arguments(port, options));
+    }
+
+    private static String[] arguments(int port, String options) {
+        return ("--bind 127.0.0.1 --port " + port + " --modules all " + options).strip().split(" ", -1);
     }
 
     private static Jedis connect(ForkedServer server, int port) {
@@ -131,13 +180,15 @@ class ModuleProcessTest {
         return ForkedServer.client(port);
     }
 
+    private static Object send(Jedis client, String... words) {
+        return client.sendCommand(
+                () -> words[0].getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(words, 1, words.length));
+    }
+
     /** Returns the reply or the error as text. */
     private static String run(Jedis client, String line) {
-        String[] words = line.split(" ", -1);
         try {
-            Object reply = client.sendCommand(
-                    () -> words[0].getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(words, 1, words.length));
-            return String.valueOf(SafeEncoder.encodeObject(reply));
+            return String.valueOf(SafeEncoder.encodeObject(send(client, line.split(" ", -1))));
         } catch (JedisDataException e) {
             return e.getMessage();
         }

@@ -40,7 +40,7 @@ class ExecutableJarIT {
 
     @Test
     void shouldContainTheModules() throws Exception {
-        assertThat(Programs.run(clusterjar("simulate", "--modules", "json,search", "--seeds", "1"), home))
+        assertThat(Programs.run(clusterjar("simulate", "--modules", "all", "--seeds", "1"), home))
                 .contains("PASSED");
     }
 
