@@ -13,6 +13,7 @@ import io.clusterjar.junit5.RedisStandalone;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.search.FTCreateParams;
 import redis.clients.jedis.search.IndexDataType;
 import redis.clients.jedis.search.schemafields.TextField;
+import redis.clients.jedis.timeseries.TSCreateParams;
 
 /** Runs the snippets of guides/modules.md. */
 class ModulesGuideTest {
@@ -33,6 +35,18 @@ class ModulesGuideTest {
         jedis.jsonSet("product:1", "{\"name\": \"Running shoes\"}");
 
         assertEquals(1, jedis.ftSearch("products", "@name:run").getTotalResults());
+    }
+
+    @Test
+    @RedisStandalone(modules = RedisModule.ALL)
+    void shouldKeepAWeekOfSamples(EmbeddedRedis redis, UnifiedJedis jedis) {
+        long weekMs = Duration.ofDays(7).toMillis();
+        jedis.tsCreate("load", TSCreateParams.createParams().retention(weekMs));
+        for (int day = 1; day <= 30; day++) {
+            jedis.tsAdd("load", day);
+            redis.clock().advance(Duration.ofHours(25));
+        }
+        assertThat(jedis.tsRange("load", 0, Long.MAX_VALUE)).hasSize(7);
     }
 
     @Test
