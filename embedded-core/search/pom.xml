@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>io.clusterjar.search</module.name>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <internal-docs.phase>package</internal-docs.phase>
   </properties>
 
   <dependencies>

@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>io.clusterjar.timeseries</module.name>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <internal-docs.phase>package</internal-docs.phase>
   </properties>
 
   <dependencies>

@@ -28,7 +28,11 @@ class ModuleFrameworksTest {
     @Test
     void shouldRunTheRepositoriesOfRedisOmSpring() throws Exception {
         SnippetProject.named("redis-om")
-                .verify(directory, "RepositoriesTest.shouldQueryDocuments", "RepositoriesTest.shouldQueryHashes", "RepositoriesTest.shouldQueryFiltersAndSketches");
+                .verify(
+                        directory,
+                        "RepositoriesTest.shouldQueryDocuments",
+                        "RepositoriesTest.shouldQueryHashes",
+                        "RepositoriesTest.shouldQueryFiltersAndSketches");
     }
 
     @Test

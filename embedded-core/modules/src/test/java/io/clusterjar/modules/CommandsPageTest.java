@@ -39,9 +39,9 @@ class CommandsPageTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().modules(modules).startStepped(1)) {
             return ((Collection<?>) redis.node(0).execute("COMMAND", "LIST"))
                     .stream()
-                    .map(name -> name.toString().toUpperCase(Locale.ROOT))
-                    .sorted()
-                    .toList();
+                            .map(name -> name.toString().toUpperCase(Locale.ROOT))
+                            .sorted()
+                            .toList();
         }
     }
 }

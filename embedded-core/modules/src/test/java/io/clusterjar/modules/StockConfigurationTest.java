@@ -48,7 +48,10 @@ class StockConfigurationTest {
     @ParameterizedTest
     @EnumSource(ServerVersion.class)
     void shouldLoadEveryModuleWhenAllAreRequested(ServerVersion version) {
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().version(version).modules(RedisModule.ALL).startStepped(1)) {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .version(version)
+                .modules(RedisModule.ALL)
+                .startStepped(1)) {
             assertThat(modules(redis.node(0))).containsExactlyElementsOf(NAMES);
         }
     }
@@ -59,11 +62,15 @@ class StockConfigurationTest {
                 user app on nopass ~* +@json +@search +@bloom +@cuckoo +@cms +@topk +@tdigest +@timeseries +vsim
                 """ + Files.readString(STOCK));
 
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8).configFile(file).startStepped(1)) {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .version(ServerVersion.REDIS_8_8)
+                .configFile(file)
+                .startStepped(1)) {
             ClusterNode node = redis.node(0);
             assertThat(modules(node)).containsExactlyInAnyOrderElementsOf(NAMES);
             assertThat(redis.overriddenDirectives()).isEmpty();
-            assertThat(node.execute("ACL", "DRYRUN", "app", "VSIM", "k", "ELE", "a")).isEqualTo("OK");
+            assertThat(node.execute("ACL", "DRYRUN", "app", "VSIM", "k", "ELE", "a"))
+                    .isEqualTo("OK");
             assertThat(node.execute("ACL", "DRYRUN", "app", "TS.GET", "k")).isEqualTo("OK");
 
             node.stop();

@@ -3,14 +3,14 @@ package io.clusterjar.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.engine.core.Engine;
 import io.clusterjar.bloom.BloomModule;
-import io.clusterjar.timeseries.TimeSeriesModule;
-import io.clusterjar.vectorset.VectorSetModule;
+import io.clusterjar.engine.core.Engine;
 import io.clusterjar.json.JsonModule;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.search.SearchModule;
+import io.clusterjar.timeseries.TimeSeriesModule;
+import io.clusterjar.vectorset.VectorSetModule;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -65,7 +65,12 @@ class ModulePathTest {
         int port = ForkedServer.freePorts(1).get(0);
         List<String> launch = List.of(
                 "-p",
-                modulePath(JsonModule.class, SearchModule.class, BloomModule.class, TimeSeriesModule.class, VectorSetModule.class),
+                modulePath(
+                        JsonModule.class,
+                        SearchModule.class,
+                        BloomModule.class,
+                        TimeSeriesModule.class,
+                        VectorSetModule.class),
                 "-m",
                 "io.clusterjar.server/io.clusterjar.server.Main");
         String arguments = "--bind 127.0.0.1 --port " + port + " --modules all --loadmodule /absent/redisearch.so";
@@ -73,8 +78,9 @@ class ModulePathTest {
         try (ForkedServer server = ForkedServer.start(directory, launch, arguments.split(" ", -1))) {
             server.awaitLine("Ready to accept connections");
             try (Jedis jedis = ForkedServer.client(port)) {
-                assertThat(jedis.commandInfo("json.set", "FT.SEARCH", "BF.ADD", "TS.ADD", "VADD").values())
- .hasSize(5)
+                assertThat(jedis.commandInfo("json.set", "FT.SEARCH", "BF.ADD", "TS.ADD", "VADD")
+                                .values())
+                        .hasSize(5)
                         .doesNotContainNull();
             }
         }

@@ -172,7 +172,9 @@ class ModuleProcessTest {
     }
 
     private static String[] arguments(int port, String options) {
-        return ("--bind 127.0.0.1 --port " + port + " --modules all " + options).strip().split(" ", -1);
+        return ("--bind 127.0.0.1 --port " + port + " --modules all " + options)
+                .strip()
+                .split(" ", -1);
     }
 
     private static Jedis connect(ForkedServer server, int port) {

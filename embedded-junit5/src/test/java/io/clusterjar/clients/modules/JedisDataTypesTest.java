@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisModule;
 import io.clusterjar.junit5.RedisCluster;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.params.VAddParams;
 import redis.clients.jedis.params.VSimParams;
@@ -40,7 +40,8 @@ class JedisDataTypesTest {
                     jedis.tdigestAdd(TAG + "digest", round);
                 },
                 round -> {
-                    assertThat(jedis.bfMExists(TAG + "bloom", "item1", "item" + round, "other")).containsExactly(true, true, false);
+                    assertThat(jedis.bfMExists(TAG + "bloom", "item1", "item" + round, "other"))
+                            .containsExactly(true, true, false);
                     assertThat(jedis.bfCard(TAG + "bloom")).isEqualTo(round);
                     assertThat(jedis.cfCount(TAG + "cuckoo", "item")).isEqualTo(round);
                     assertThat(jedis.cmsQuery(TAG + "counts", "item")).containsExactly(10L * round);
@@ -56,13 +57,18 @@ class JedisDataTypesTest {
         sensors.forEach(key -> jedis.tsCreate(key, TSCreateParams.createParams().label("unit", "C")));
 
         DataTypeScenario.run(
-                cluster,
-                round -> sensors.forEach(key -> jedis.tsAdd(key, 1000L * round, round)),
-                round -> {
-                    assertThat(jedis.tsRange(TAG + "sensor", 0, 9000)).hasSize(round).endsWith(new TSElement(1000L * round, round));
-                    assertThat(jedis.tsMGet(TSMGetParams.multiGetParams(), "unit=C")).containsOnlyKeys(sensors);
-                    TSMRangeParams totals = TSMRangeParams.multiRangeParams(0, 9000).filter("unit=C").groupBy("unit", "sum");
-                    assertThat(jedis.tsMRange(totals).get("unit=C").getElements()).hasSize(round).endsWith(new TSElement(1000L * round, 4.0 * round));
+                cluster, round -> sensors.forEach(key -> jedis.tsAdd(key, 1000L * round, round)), round -> {
+                    assertThat(jedis.tsRange(TAG + "sensor", 0, 9000))
+                            .hasSize(round)
+                            .endsWith(new TSElement(1000L * round, round));
+                    assertThat(jedis.tsMGet(TSMGetParams.multiGetParams(), "unit=C"))
+                            .containsOnlyKeys(sensors);
+                    TSMRangeParams totals = TSMRangeParams.multiRangeParams(0, 9000)
+                            .filter("unit=C")
+                            .groupBy("unit", "sum");
+                    assertThat(jedis.tsMRange(totals).get("unit=C").getElements())
+                            .hasSize(round)
+                            .endsWith(new TSElement(1000L * round, 4.0 * round));
                 });
     }
 
@@ -71,11 +77,16 @@ class JedisDataTypesTest {
     void shouldKeepVectorsWhenTheirSlotMovesAndFailsOver(EmbeddedCluster cluster, UnifiedJedis jedis) {
         DataTypeScenario.run(
                 cluster,
-                round -> jedis.vadd(TAG, new float[] {round, 2}, "item" + round, new VAddParams().setAttr("{\"year\":" + round + "}")),
+                round -> jedis.vadd(
+                        TAG,
+                        new float[] {round, 2},
+                        "item" + round,
+                        new VAddParams().setAttr("{\"year\":" + round + "}")),
                 round -> {
                     float[] query = {1, 0};
                     assertThat(jedis.vsim(TAG, query)).hasSize(round).startsWith("item" + round);
-                    assertThat(jedis.vsim(TAG, query, new VSimParams().filter(".year < 2"))).containsExactly("item1");
+                    assertThat(jedis.vsim(TAG, query, new VSimParams().filter(".year < 2")))
+                            .containsExactly("item1");
                     assertThat(jedis.vinfo(TAG).getSize()).isEqualTo(round);
                 });
     }

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisModule;
 import io.clusterjar.junit5.RedisCluster;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.lettuce.core.VAddArgs;
 import io.lettuce.core.VSimArgs;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -18,6 +16,8 @@ import io.lettuce.core.dynamic.annotation.Command;
 import io.lettuce.core.dynamic.annotation.Key;
 import io.lettuce.core.probabilistic.IncrementPair;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The APIs of Lettuce for probabilistic types and vector sets, and its custom commands for time series. */
 @Tag("slow")
@@ -36,7 +36,8 @@ class LettuceDataTypesTest {
 
     @Test
     @RedisCluster(masters = 3, replicas = 1, modules = RedisModule.BLOOM)
-    void shouldKeepFiltersAndSketchesWhenTheirSlotMovesAndFailsOver(EmbeddedCluster cluster, RedisClusterClient client) {
+    void shouldKeepFiltersAndSketchesWhenTheirSlotMovesAndFailsOver(
+            EmbeddedCluster cluster, RedisClusterClient client) {
         RedisClusterCommands<String, String> commands = client.connect().sync();
         commands.bfReserve(TAG + "bloom", 0.001, 2);
         commands.cfReserve(TAG + "cuckoo", 100);
@@ -69,13 +70,10 @@ class LettuceDataTypesTest {
         SeriesCommands series = new RedisCommandFactory(client.connect()).getCommands(SeriesCommands.class);
         List<String> sensors = List.of(TAG, "a", "b", "c"); // a, b and c are on different masters
 
-        DataTypeScenario.run(
-                cluster,
-                round -> sensors.forEach(key -> series.add(key, 1000L * round, round)),
-                round -> {
-                    assertThat(series.range(TAG)).hasSize(round).endsWith(List.of(1000L * round, (double) round));
-                    assertThat(series.keys()).containsExactlyInAnyOrderElementsOf(sensors);
-                });
+        DataTypeScenario.run(cluster, round -> sensors.forEach(key -> series.add(key, 1000L * round, round)), round -> {
+            assertThat(series.range(TAG)).hasSize(round).endsWith(List.of(1000L * round, (double) round));
+            assertThat(series.keys()).containsExactlyInAnyOrderElementsOf(sensors);
+        });
     }
 
     @Test
@@ -85,10 +83,16 @@ class LettuceDataTypesTest {
 
         DataTypeScenario.run(
                 cluster,
-                round -> commands.vadd(TAG, "item" + round, new VAddArgs().attributes("{\"year\":" + round + "}"), (double) round, 2.0),
+                round -> commands.vadd(
+                        TAG,
+                        "item" + round,
+                        new VAddArgs().attributes("{\"year\":" + round + "}"),
+                        (double) round,
+                        2.0),
                 round -> {
                     assertThat(commands.vsim(TAG, 1.0, 0.0)).hasSize(round).startsWith("item" + round);
-                    assertThat(commands.vsim(TAG, new VSimArgs().filter(".year < 2"), 1.0, 0.0)).containsExactly("item1");
+                    assertThat(commands.vsim(TAG, new VSimArgs().filter(".year < 2"), 1.0, 0.0))
+                            .containsExactly("item1");
                     assertThat(commands.vinfo(TAG).getSize()).isEqualTo(round);
                 });
     }

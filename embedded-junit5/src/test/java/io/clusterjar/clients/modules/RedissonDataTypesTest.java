@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisModule;
 import io.clusterjar.junit5.RedisCluster;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.redisson.api.RBloomFilterNative;
 import org.redisson.api.RCuckooFilter;
 import org.redisson.api.RTDigest;
@@ -60,7 +60,9 @@ class RedissonDataTypesTest {
                 cluster,
                 round -> vectors.add(VectorAddArgs.element("item" + round).vector((double) round, 2.0)),
                 round -> {
-                    assertThat(vectors.getSimilar(VectorSimilarArgs.vector(1.0, 0.0))).hasSize(round).startsWith("item" + round);
+                    assertThat(vectors.getSimilar(VectorSimilarArgs.vector(1.0, 0.0)))
+                            .hasSize(round)
+                            .startsWith("item" + round);
                     assertThat(vectors.range("-", "+")).hasSize(round).startsWith("item1");
                     assertThat(vectors.getInfo().getSize()).isEqualTo(round);
                 });

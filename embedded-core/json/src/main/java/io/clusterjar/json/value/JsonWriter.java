@@ -19,7 +19,7 @@ public final class JsonWriter {
     private final ByteOutput out;
     private int level;
 
-    /** Creates a writer for one text. It throws {@link CommandError} if the text exceeds the limit or the memory. */
+    /** Creates a writer for one text. It throws a command error if the text exceeds the limit or the memory. */
     public JsonWriter(Layout layout, int maxBytes, LongPredicate hasMemoryFor) {
         this.layout = layout;
         this.out = new ByteOutput(maxBytes, hasMemoryFor);
