@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class Filter {
     static final int MAX_BYTES = 256 * 1024;
 
+    /** The most memory of the attribute values that wait for an operator. */
+    static final int MAX_HELD_BYTES = 16 * 1024 * 1024;
+
     private static final int TOKEN_STEPS = 8;
 
     private final String text;
@@ -21,6 +24,9 @@ public final class Filter {
 
     /** The number of values that the program leaves on the stack. */
     private int results;
+
+    /** The size of the attribute values in the lowest entries of the stack, by the number of entries. */
+    private long[] heldBytes = {};
 
     private Filter(String text) {
         this.text = text;
@@ -63,6 +69,7 @@ public final class Filter {
         }
         pending.forEach(this::emit);
         require(results == 1);
+        heldBytes = new long[program.size() + 1];
     }
 
     private void emit(Operator operator) {
@@ -94,8 +101,18 @@ public final class Filter {
                 return false;
             }
             stack.push(value);
+            hold(token instanceof Token.Selector ? value : null);
         }
         return stack.pop().isTrue();
+    }
+
+    /** Accounts for the new top of the stack, which is either an attribute's value or takes no further memory. */
+    private void hold(@Nullable Value attribute) {
+        int depth = stack.size();
+        heldBytes[depth] = heldBytes[depth - 1] + (attribute == null ? 0 : attribute.sizeBytes());
+        if (heldBytes[depth] > MAX_HELD_BYTES) {
+            throw new CommandError("ERR FILTER holds more than " + MAX_HELD_BYTES + " bytes of attribute values at once");
+        }
     }
 
     private @Nullable Value evaluate(Token token, byte[] attributes) {

@@ -4,6 +4,12 @@ import java.util.List;
 
 /** An operand. Every value converts to a number and to a boolean. */
 sealed interface Value extends Token {
+    int OVERHEAD_BYTES = 48;
+
+    default long sizeBytes() {
+        return OVERHEAD_BYTES;
+    }
+
     default double number() {
         return 0;
     }
@@ -25,6 +31,11 @@ sealed interface Value extends Token {
     /** A string with one character for each byte. */
     record Text(String text) implements Value {
         @Override
+        public long sizeBytes() {
+            return OVERHEAD_BYTES + (long) text.length();
+        }
+
+        @Override
         public double number() {
             Numeric parsed = text.length() > NumberSyntax.MAX_CHARS ? null : NumberSyntax.parse(text.stripLeading());
             return parsed == null ? 0 : parsed.number();
@@ -38,6 +49,11 @@ sealed interface Value extends Token {
 
     /** An array. */
     record Tuple(List<Value> items) implements Value {
+        @Override
+        public long sizeBytes() {
+            return OVERHEAD_BYTES + items.stream().mapToLong(Value::sizeBytes).sum();
+        }
+
         @Override
         public boolean isTrue() {
             return true;
