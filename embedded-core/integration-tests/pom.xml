@@ -29,6 +29,12 @@
     </dependency>
     <dependency>
       <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-vectorset</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-test-support</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

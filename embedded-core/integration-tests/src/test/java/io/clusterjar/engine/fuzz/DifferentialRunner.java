@@ -223,13 +223,15 @@ final class DifferentialRunner implements AutoCloseable {
         if (!RespText.showSorted(keys).equals(RespText.showSorted(embeddedKeys))) {
             return new Difference(index, "KEYS *", RespText.showSorted(keys), RespText.showSorted(embeddedKeys));
         }
+        boolean hasVectorSet = false;
         for (byte[] key : RespText.bulkStrings(keys)) {
+            hasVectorSet |= !same && VectorSetDifferences.isVectorSet(realSide.control(), key);
             Difference difference = compareKey(index, key, !same);
             if (difference != null) {
                 return difference;
             }
         }
-        return same || KnownDifferences.digestsScoresDifferently(server)
+        return same || hasVectorSet || KnownDifferences.digestsScoresDifferently(server)
                 ? null
                 : new Difference(
                         index,
@@ -238,9 +240,11 @@ final class DifferentialRunner implements AutoCloseable {
                         Bytes.text(embeddedSide.control().call("DEBUG DIGEST")));
     }
 
-    private boolean sameScores(byte[] key) {
+    /** Compares the values whose digests are known to differ. */
+    private boolean sameValue(byte[] key) {
         return KnownDifferences.digestsScoresDifferently(server)
-                && restores.sameScores(realSide.control(), key, embeddedSide.control(), key);
+                ? restores.sameScores(realSide.control(), key, embeddedSide.control(), key)
+                : VectorSetDifferences.sameContent(realSide.control(), key, embeddedSide.control(), key);
     }
 
     private @Nullable Difference compareKey(int index, byte[] key, boolean value) {
@@ -256,7 +260,7 @@ final class DifferentialRunner implements AutoCloseable {
             Step step = new Step(0, requests[i], checks[i]);
             if (!Replies.same(step, real, embedded, source, Episode.NONE)
                     && !KnownDifferences.tolerates(server, step, real, embedded)
-                    && !(i == 2 && sameScores(key))) {
+                    && !(i == 2 && sameValue(key))) {
                 return new Difference(index, step.toString(), RespText.show(real), RespText.show(embedded));
             }
         }

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /**
  * The differences from real servers that the fuzzer accepts, each with its reason. Redis 7.2 has none. Redis 7.0 has no
- * profile and is compared with that of 7.2, so it also has the {@link DifferencesOf70}.
+ * profile and is compared with that of 7.2, so it also has the {@link DifferencesOf70}. Vector sets also have the
+ * {@link VectorSetDifferences}.
  */
 final class KnownDifferences {
     /** Requests that are not sent, because the data would diverge. */
@@ -29,11 +30,28 @@ final class KnownDifferences {
                     "HSETEX F?[NX]X .*",
                     "a key with the name of a condition is missing from the propagated command",
                     RealServer.VALKEY_9_1),
+            skipped(
+                    "VADD .* SETATTR \"\"( .*)?",
+                    "a new element keeps empty attributes until it is saved; here they always mean none",
+                    RealServer.REDIS_8_8),
+            skipped(
+                    "V(ADD|SIM) .* (inf|18446744073709551616)( .*)?",
+                    "a vector of infinite length has NaN as scores, whose order is undefined",
+                    RealServer.REDIS_8_8),
+            skipped(
+                    "VSIM(?!.* WITHSCORES( |$)) .* COUNT [1-9]( .*)?",
+                    "without scores, a different choice among equal scores looks like an error",
+                    RealServer.REDIS_8_8),
+            skipped(
+                    "VADD .* CAS .*SETATTR .*",
+                    "the server does not count these attributes, and can then omit all attributes from DUMP",
+                    RealServer.REDIS_8_8),
             skipped("LSET \\S+ -?[0-9]{10,} .*", "7.2 truncates the index to 32 bits (redis/redis#11303)", REDIS_7_0),
             skipped(".*\\bENTRIESREAD\\b.*", "7.2.6 corrects too large values (redis/redis#13338)", REDIS_7_0));
 
     /** Replies that may differ. */
     private static final List<Tolerated> TOLERATED = List.of(
+            tolerated("VLINKS .*", "\\*[1-9].*", "\\*[1-9].*", "Redis' graph is random", RealServer.REDIS_8_8),
             tolerated("OBJECT HELP", ".*Prints this help.*", ".*", "7.2 has another last line", REDIS_7_0),
             tolerated(
                     "XINFO (STREAM|GROUPS) .*",
@@ -80,6 +98,7 @@ final class KnownDifferences {
             return false;
         }
         return (server == REDIS_7_0 && DifferencesOf70.tolerates(step, real, embedded))
+                || VectorSetDifferences.tolerates(step, real, embedded)
                 || TOLERATED.stream()
                         .anyMatch(entry -> entry.servers.contains(server)
                                 && entry.request
@@ -101,10 +120,13 @@ final class KnownDifferences {
         return server == REDIS_7_0 && DifferencesOf70.toleratesPropagation(real, embedded);
     }
 
-    /** Removes, for Redis 7.0, the XGROUP SETID commands that carry a read counter. */
+    /**
+     * Removes, for Redis 7.0, the XGROUP SETID commands that carry a read counter. For others it removes VADD, which
+     * Redis fails to propagate if the element exists.
+     */
     static List<String> filterPropagated(RealServer server, List<String> sent) {
         return server != REDIS_7_0
-                ? sent
+                ? sent.stream().filter(command -> !command.matches("[0-9]+: VADD .*")).toList()
                 : sent.stream()
                         .filter(command -> !command.matches("[0-9]+: XGROUP SETID .* ENTRIESREAD .*"))
                         .toList();

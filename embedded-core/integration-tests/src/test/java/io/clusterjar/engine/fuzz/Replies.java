@@ -11,7 +11,7 @@ import java.util.Set;
 /** Compares the replies of both servers to one request. */
 final class Replies {
     private static final long TOLERANCE_MS = 20_000;
-    private static final Set<String> LISTINGS = Set.of("HKEYS", "HGETALL", "SMEMBERS", "ZRANGE", "KEYS");
+    private static final Set<String> LISTINGS = Set.of("HKEYS", "HGETALL", "SMEMBERS", "ZRANGE", "VRANGE", "KEYS");
     private static final long TOLERANCE_SECONDS = 20;
 
     private Replies() {}
