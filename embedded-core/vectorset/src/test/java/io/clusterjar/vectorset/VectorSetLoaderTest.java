@@ -111,7 +111,9 @@ class VectorSetLoaderTest {
         for (int field = 0; field < save(original).values.size(); field++) {
             for (long number : NUMBERS) {
                 Fields changed = save(original);
-                changed.values.set(field, changed.values.get(field) instanceof Long ? (Object) number : Bytes.latin1("e" + number));
+                changed.values.set(
+                        field,
+                        changed.values.get(field) instanceof Long ? (Object) number : Bytes.latin1("e" + number));
                 VectorSet loaded;
                 try {
                     loaded = new VectorSetLoader(changed).load();

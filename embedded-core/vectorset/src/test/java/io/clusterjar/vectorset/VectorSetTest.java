@@ -20,7 +20,12 @@ import org.junit.jupiter.api.TestInstance;
 /** Tests what the recordings cannot show: limits, replicas, randomness and the intended differences from Redis. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VectorSetTest {
-    private final EmbeddedRedis redis = EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8).modules(RedisModule.VECTOR_SET).replicas(1).seed(1).start();
+    private final EmbeddedRedis redis = EmbeddedRedis.builder()
+            .version(ServerVersion.REDIS_8_8)
+            .modules(RedisModule.VECTOR_SET)
+            .replicas(1)
+            .seed(1)
+            .start();
     private final LocalClient client = redis.node(0).client();
 
     @AfterAll
@@ -45,8 +50,10 @@ class VectorSetTest {
     @Test
     void shouldLimitDimensionsAndProjections() {
         assertThat(runWithVector("VADD wide FP32 BLOB a", Space.MAX_DIMENSIONS)).isEqualTo(1L);
-        assertThatThrownBy(() -> runWithVector("VADD wider FP32 BLOB a", Space.MAX_DIMENSIONS + 1)).hasMessageContaining("invalid vector specification");
-        assertThatThrownBy(() -> runWithVector("VADD wider REDUCE 257 FP32 BLOB a", Space.MAX_DIMENSIONS)).hasMessageContaining("limit of 16777216 matrix cells");
+        assertThatThrownBy(() -> runWithVector("VADD wider FP32 BLOB a", Space.MAX_DIMENSIONS + 1))
+                .hasMessageContaining("invalid vector specification");
+        assertThatThrownBy(() -> runWithVector("VADD wider REDUCE 257 FP32 BLOB a", Space.MAX_DIMENSIONS))
+                .hasMessageContaining("limit of 16777216 matrix cells");
         assertThat(run("EXISTS wider")).isEqualTo(0L);
     }
 
@@ -55,12 +62,14 @@ class VectorSetTest {
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 1_200; i++) {
             if (i == 600) {
-                client.executeBytes(Bytes.latin1("RESTORE"), Bytes.latin1("restored"), Bytes.decimal(0), dump(client, "graph"));
+                client.executeBytes(
+                        Bytes.latin1("RESTORE"), Bytes.latin1("restored"), Bytes.decimal(0), dump(client, "graph"));
             }
             String name = " e" + random.nextInt(150);
             String command = random.nextInt(4) == 0
                     ? "VREM KEY" + name
-                    : "VADD KEY VALUES 3 " + random.nextInt(-5, 5) + " " + random.nextInt(-5, 5) + " 1" + name + " M 4 EF 20 SETATTR " + i;
+                    : "VADD KEY VALUES 3 " + random.nextInt(-5, 5) + " " + random.nextInt(-5, 5) + " 1" + name
+                            + " M 4 EF 20 SETATTR " + i;
             run(command.replace("KEY", "graph"));
             if (i >= 600) {
                 run(command.replace("KEY", "restored"));
@@ -68,7 +77,9 @@ class VectorSetTest {
         }
 
         assertThat(run("WAIT 1 30000")).isEqualTo(1L);
-        assertThat(dump(client, "graph")).isEqualTo(dump(client, "restored")).isEqualTo(dump(redis.node(1).client(), "graph"));
+        assertThat(dump(client, "graph"))
+                .isEqualTo(dump(client, "restored"))
+                .isEqualTo(dump(redis.node(1).client(), "graph"));
     }
 
     @Test

@@ -57,7 +57,10 @@ final class DumpRestoreCheck {
         byte[] reply = to.call(Bytes.latin1("RESTORE"), COPY, ttl, payload, Bytes.latin1("REPLACE"));
         byte[] digest = from.call(Bytes.latin1("DEBUG"), Bytes.latin1("DIGEST-VALUE"), key);
         byte[] copy = to.call(Bytes.latin1("DEBUG"), Bytes.latin1("DIGEST-VALUE"), COPY);
-        boolean same = reply[0] == '+' && (Arrays.equals(digest, copy) || sameScores(from, key, to, COPY) || VectorSetDifferences.sameContent(from, key, to, COPY));
+        boolean same = reply[0] == '+'
+                && (Arrays.equals(digest, copy)
+                        || sameScores(from, key, to, COPY)
+                        || VectorSetDifferences.sameContent(from, key, to, COPY));
         to.call(Bytes.latin1("DEL"), COPY);
         String subject = direction + ", RESTORE of " + RespText.show(key);
         return same

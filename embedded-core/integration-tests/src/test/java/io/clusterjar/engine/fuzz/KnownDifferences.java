@@ -126,7 +126,9 @@ final class KnownDifferences {
      */
     static List<String> filterPropagated(RealServer server, List<String> sent) {
         return server != REDIS_7_0
-                ? sent.stream().filter(command -> !command.matches("[0-9]+: VADD .*")).toList()
+                ? sent.stream()
+                        .filter(command -> !command.matches("[0-9]+: VADD .*"))
+                        .toList()
                 : sent.stream()
                         .filter(command -> !command.matches("[0-9]+: XGROUP SETID .* ENTRIESREAD .*"))
                         .toList();

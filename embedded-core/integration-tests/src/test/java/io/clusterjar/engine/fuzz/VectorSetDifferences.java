@@ -10,7 +10,8 @@ import java.util.Set;
 /** The {@link KnownDifferences} of vector sets that a pattern cannot describe. */
 final class VectorSetDifferences {
     /** The fields of VINFO that show the random graph and internal IDs, and a count that Redis gets wrong on updates. */
-    private static final String INTERNAL_FIELDS = "(max-level|vset-uid|hnsw-max-node-uid|attributes-count)\r\n:-?[0-9]+";
+    private static final String INTERNAL_FIELDS =
+            "(max-level|vset-uid|hnsw-max-node-uid|attributes-count)\r\n:-?[0-9]+";
 
     private static final int DEFAULT_COUNT = 10;
 
@@ -49,7 +50,8 @@ final class VectorSetDifferences {
         String lastScore = a.get(a.size() - 1).get(1 + nested);
         for (int i = 0; i < a.size(); i++) {
             String score = a.get(i).get(1 + nested);
-            if (!score.equals(b.get(i).get(1 + nested)) || !(b.contains(a.get(i)) || (cut && score.equals(lastScore)))) {
+            if (!score.equals(b.get(i).get(1 + nested))
+                    || !(b.contains(a.get(i)) || (cut && score.equals(lastScore)))) {
                 return false;
             }
         }
@@ -75,7 +77,8 @@ final class VectorSetDifferences {
 
     private static List<String> content(PipelinedClient client, byte[] key) {
         List<String> content = new ArrayList<>(List.of(withoutInternals(client.call(Bytes.latin1("VINFO"), key))));
-        byte[][] names = RespText.bulkStrings(client.call(Bytes.latin1("VRANGE"), key, Bytes.latin1("-"), Bytes.latin1("+")));
+        byte[][] names =
+                RespText.bulkStrings(client.call(Bytes.latin1("VRANGE"), key, Bytes.latin1("-"), Bytes.latin1("+")));
         for (byte[] name : names) {
             client.add(Bytes.latin1("VEMB"), key, name, Bytes.latin1("RAW"));
             client.add(Bytes.latin1("VGETATTR"), key, name);

@@ -39,15 +39,23 @@ class VectorSetFuzzTest {
     }
 
     private static EmbeddedRedis start(int replicas) {
-        return EmbeddedRedis.builder().version(ServerVersion.REDIS_8_8).modules(RedisModule.VECTOR_SET).replicas(replicas).seed(1).config("notify-keyspace-events", "AE").start();
+        return EmbeddedRedis.builder()
+                .version(ServerVersion.REDIS_8_8)
+                .modules(RedisModule.VECTOR_SET)
+                .replicas(replicas)
+                .seed(1)
+                .config("notify-keyspace-events", "AE")
+                .start();
     }
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void shouldReplyAsRedisWhenRequestsAreRandom() {
         try (EmbeddedRedis embedded = start(1);
-                DifferentialRunner runner = new DifferentialRunner(redis, embedded.node(0).port(), embedded.node(1).port())) {
-            List<String> differences = new Fuzzer(runner, VectorSetRequests.group(), SEED, MAX_DIFFERENCES).run(REQUESTS, System.nanoTime() + Long.MAX_VALUE / 2);
+                DifferentialRunner runner = new DifferentialRunner(
+                        redis, embedded.node(0).port(), embedded.node(1).port())) {
+            List<String> differences = new Fuzzer(runner, VectorSetRequests.group(), SEED, MAX_DIFFERENCES)
+                    .run(REQUESTS, System.nanoTime() + Long.MAX_VALUE / 2);
 
             assertThat(String.join("\n\n", differences)).as("differences").isEmpty();
         }
@@ -77,10 +85,12 @@ class VectorSetFuzzTest {
     /** Adds elements, then removes two thirds as many from all that were ever added. */
     private void change(PipelinedClient client, int first, String quantization, int clusters) {
         for (int i = first; i < first + ELEMENTS; i++) {
-            assertThat(Bytes.text(client.call("VADD k " + vector(clusters) + " e" + i + " " + quantization))).isEqualTo(":1\r\n");
+            assertThat(Bytes.text(client.call("VADD k " + vector(clusters) + " e" + i + " " + quantization)))
+                    .isEqualTo(":1\r\n");
         }
         for (int i = 0; i < ELEMENTS * 2 / 3; i++) {
-            assertThat(Bytes.text(client.call("VREM k e" + random.nextInt(first + ELEMENTS)))).startsWith(":");
+            assertThat(Bytes.text(client.call("VREM k e" + random.nextInt(first + ELEMENTS))))
+                    .startsWith(":");
         }
     }
 
@@ -108,13 +118,17 @@ class VectorSetFuzzTest {
             String query = "VSIM k " + vector(clusters) + " WITHSCORES";
             List<Double> exact = scores(real.call(query + " TRUTH"));
             double tenth = exact.get(9);
-            found += (int) scores(real.call(query)).stream().filter(score -> score >= tenth).count();
+            found += (int) scores(real.call(query)).stream()
+                    .filter(score -> score >= tenth)
+                    .count();
         }
         assertThat(found).as("recall").isGreaterThanOrEqualTo(QUERIES * 10 * 95 / 100);
     }
 
     private static List<Double> scores(byte[] reply) {
         byte[][] items = RespText.bulkStrings(reply);
-        return IntStream.range(0, items.length / 2).mapToObj(i -> Double.valueOf(Bytes.text(items[2 * i + 1]))).toList();
+        return IntStream.range(0, items.length / 2)
+                .mapToObj(i -> Double.valueOf(Bytes.text(items[2 * i + 1])))
+                .toList();
     }
 }

@@ -13,8 +13,11 @@ import java.util.SplittableRandom;
 final class VectorSetRequests {
     private static final int EXPRESSIONS = 3_000;
 
-    private static final List<String> OPERANDS = List.of(".n .n .m .s .s .l .t .z .o .none 0 1 2 -1 2.5 1e1 'a' \"ab\" \"2\" \"\" [1,2] ['a',2.5] [] null".split(" ", -1));
-    private static final List<String> OPERATORS = List.of("+ - * / % ** > >= < <= == == != in in and or && ||".split(" ", -1));
+    private static final List<String> OPERANDS =
+            List.of(".n .n .m .s .s .l .t .z .o .none 0 1 2 -1 2.5 1e1 'a' \"ab\" \"2\" \"\" [1,2] ['a',2.5] [] null"
+                    .split(" ", -1));
+    private static final List<String> OPERATORS =
+            List.of("+ - * / % ** > >= < <= == == != in in and or && ||".split(" ", -1));
     private static final List<String> NOISE = List.of("( ) ! not [ ] , . \" true e = \\".split(" ", -1));
 
     private static final String WORDS = """
@@ -66,8 +69,13 @@ final class VectorSetRequests {
             return pick(random, random.nextInt(30) == 0 ? NOISE : OPERANDS);
         }
         String space = random.nextInt(6) == 0 ? "" : " ";
-        String binary = expression(random, depth - 1) + space + pick(random, OPERATORS) + space + expression(random, random.nextInt(depth));
-        return pick(random, List.of("%s", "%s", "%s", "(%s)", "!(%s)", "not %s")).replace("%s", binary);
+        String binary = expression(random, depth - 1)
+                + space
+                + pick(random, OPERATORS)
+                + space
+                + expression(random, random.nextInt(depth));
+        return pick(random, List.of("%s", "%s", "%s", "(%s)", "!(%s)", "not %s"))
+                .replace("%s", binary);
     }
 
     private static String pick(SplittableRandom random, List<String> choices) {

@@ -111,7 +111,8 @@ public final class Filter {
         int depth = stack.size();
         heldBytes[depth] = heldBytes[depth - 1] + (attribute == null ? 0 : attribute.sizeBytes());
         if (heldBytes[depth] > MAX_HELD_BYTES) {
-            throw new CommandError("ERR FILTER holds more than " + MAX_HELD_BYTES + " bytes of attribute values at once");
+            throw new CommandError(
+                    "ERR FILTER holds more than " + MAX_HELD_BYTES + " bytes of attribute values at once");
         }
     }
 

@@ -33,8 +33,10 @@ class FilterTest {
     void shouldTreatAnAttributeAsMissingWhenItsArraysAreTooDeep() {
         int depth = AttributeScanner.MAX_DEPTH;
 
-        assertThat(matches(".a", "{\"a\":" + "[".repeat(depth) + "]".repeat(depth) + "}")).isTrue();
-        assertThat(matches(".a", "{\"a\":" + "[".repeat(depth + 1) + "]".repeat(depth + 1) + "}")).isFalse();
+        assertThat(matches(".a", "{\"a\":" + "[".repeat(depth) + "]".repeat(depth) + "}"))
+                .isTrue();
+        assertThat(matches(".a", "{\"a\":" + "[".repeat(depth + 1) + "]".repeat(depth + 1) + "}"))
+                .isFalse();
     }
 
     @Test
@@ -42,7 +44,8 @@ class FilterTest {
         String items = "true,".repeat(AttributeScanner.MAX_ITEMS - 1);
 
         assertThat(matches("2 in .a", "{\"a\":[" + items + "2]}")).isTrue();
-        assertThatThrownBy(() -> matches("2 in .a", "{\"a\":[" + items + "2,3]}")).hasMessageContaining("more than 100000 array items");
+        assertThatThrownBy(() -> matches("2 in .a", "{\"a\":[" + items + "2,3]}"))
+                .hasMessageContaining("more than 100000 array items");
     }
 
     @Test
@@ -50,7 +53,8 @@ class FilterTest {
         String attributes = "{\"a\":\"" + "x".repeat(Filter.MAX_HELD_BYTES / 8) + "\"}";
 
         assertThat(matches(".a and ".repeat(9) + "1", attributes)).isTrue();
-        assertThatThrownBy(() -> matches("(.a and ".repeat(9) + "1" + ")".repeat(9), attributes)).hasMessageContaining("of attribute values at once");
+        assertThatThrownBy(() -> matches("(.a and ".repeat(9) + "1" + ")".repeat(9), attributes))
+                .hasMessageContaining("of attribute values at once");
     }
 
     @Test
@@ -65,7 +69,8 @@ class FilterTest {
     @Test
     void shouldEvaluateOrRefuseRandomText() {
         SplittableRandom random = new SplittableRandom(1);
-        String[] tokens = ".a .a .b 1 1 -2.5 1e 'x' \" \\ [ ] , ( ) ! not in and || == < + - ** % null . \0 \u00ff".split(" ", -1);
+        String[] tokens = ".a .a .b 1 1 -2.5 1e 'x' \" \\ [ ] , ( ) ! not in and || == < + - ** % null . \0 \u00ff"
+                .split(" ", -1);
         String[] fragments = "1 -e true nul \"x\" \"\\ \\ \" [ [ ] { } , : ,\"b\": \u00ff".split(" ", -1);
         int matched = 0;
         int refused = 0;
