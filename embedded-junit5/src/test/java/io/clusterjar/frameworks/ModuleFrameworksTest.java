@@ -9,7 +9,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs frameworks that need modules. Each has its own Maven project, because their dependencies conflict. */
 @Tag("slow")
-@Tag("once")
 @Timeout(value = SnippetProject.TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
 class ModuleFrameworksTest {
     @TempDir
