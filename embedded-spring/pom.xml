@@ -113,12 +113,7 @@
     </dependency>
     <dependency>
       <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-json</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.clusterjar</groupId>
-      <artifactId>clusterjar-search</artifactId>
+      <artifactId>clusterjar-modules</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
