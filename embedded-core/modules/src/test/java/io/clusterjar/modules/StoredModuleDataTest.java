@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the files in which version 0.2.0 stored JSON, suggestions and index definitions. Never change a fixture. For a
+ * Opens the files in which version 0.2.0 stored the data of every module type. Never change a fixture. For a
  * new format, change {@link #VERSION} and run with {@code -Dclusterjar.test.write=true}, which writes missing ones.
  */
 class StoredModuleDataTest {
@@ -29,8 +29,25 @@ class StoredModuleDataTest {
     private static final Path FIXTURES = Path.of("src/test/resources/stored");
     private static final String DOCUMENT = "{\"title\":\"The sea\",\"year\":1851,\"sizes\":[0.5,1.5],\"sold\":true}";
 
+    private static final String OTHER_TYPES = """
+            BF.ADD bloom a
+            CF.ADD cuckoo a
+            CMS.INITBYDIM counts 16 2
+            CMS.INCRBY counts a 3
+            TOPK.RESERVE top 2
+            TOPK.ADD top a b a
+            TDIGEST.CREATE digest
+            TDIGEST.ADD digest 1 2 3
+            TS.ADD plain 5 1.5 LABELS room hall
+            TS.CREATE source
+            TS.CREATE sums
+            TS.CREATERULE source sums AGGREGATION sum 10
+            TS.MADD source 1 2 source 2 3
+            VADD vectors VALUES 2 1 0 east SETATTR {"n":1}
+            VADD vectors VALUES 2 0 1 north""";
+
     private static EmbeddedRedisBuilder redis() {
-        return EmbeddedRedis.builder().modules(RedisModule.JSON, RedisModule.SEARCH);
+        return EmbeddedRedis.builder().modules(RedisModule.ALL);
     }
 
     private static EmbeddedRedis open(String format, Path directory) {
@@ -104,6 +121,7 @@ class StoredModuleDataTest {
         client.execute("FT.DICTADD", "names", "ahab");
         client.execute("JSON.SET", "book:1", "$", DOCUMENT);
         client.execute("FT.SUGADD", "titles", "The sea", "2", "PAYLOAD", "book:1");
+        OTHER_TYPES.lines().forEach(line -> client.execute(line.split(" ", -1)));
     }
 
     private static void assertContent(LocalClient client) {
@@ -113,6 +131,17 @@ class StoredModuleDataTest {
         assertThat(client.execute("FT.DICTDUMP", "names")).isEqualTo(List.of("ahab"));
         assertThat(client.execute("FT.SUGGET", "titles", "the", "WITHPAYLOADS"))
                 .isEqualTo(List.of("The sea", "book:1"));
+        assertThat(client.execute("BF.MEXISTS", "bloom", "a", "b")).isEqualTo(List.of(1L, 0L));
+        assertThat(client.execute("CF.MEXISTS", "cuckoo", "a", "b")).isEqualTo(List.of(1L, 0L));
+        assertThat(client.execute("CMS.QUERY", "counts", "a")).isEqualTo(List.of(3L));
+        assertThat(client.execute("TOPK.LIST", "top", "WITHCOUNT")).isEqualTo(List.of("a", 2L, "b", 1L));
+        assertThat(client.execute("TDIGEST.QUANTILE", "digest", "0.5")).isEqualTo(List.of("2"));
+        assertThat(client.execute("TS.GET", "plain")).isEqualTo(List.of(5L, "1.5"));
+        assertThat(client.execute("TS.QUERYINDEX", "room=hall")).isEqualTo(List.of("plain"));
+        client.execute("TS.ADD", "source", "10", "1"); // closes the bucket that was stored open
+        assertThat(client.execute("TS.GET", "sums")).isEqualTo(List.of(0L, "5"));
+        assertThat(client.execute("VSIM", "vectors", "ELE", "north")).isEqualTo(List.of("north", "east"));
+        assertThat(client.execute("VGETATTR", "vectors", "east")).isEqualTo("{\"n\":1}");
     }
 
     private static void write(String format, Path directory, Path fixture) throws IOException {
