@@ -49,8 +49,12 @@ final class CountMinCommands {
     }
 
     private static CallOutcome create(Call call, long width, long depth) {
+        if (width < 1 || depth < 1 || width > Long.MAX_VALUE / CountMinSketch.CELL_BYTES / depth) {
+            throw new CommandError("CMS: invalid init arguments"); // Redis refuses these too
+        }
         if (!Tables.fits(width, depth, CountMinSketch.CELL_BYTES)) {
-            throw new CommandError("CMS: invalid init arguments");
+            throw new CommandError("CMS: the limits are a depth of " + Tables.MAX_DEPTH + " and "
+                    + Tables.MAX_BYTES / CountMinSketch.CELL_BYTES + " for width times depth");
         }
         call.reserveMemory(width * depth * CountMinSketch.CELL_BYTES);
         return Requests.store(call, new CountMinSketch((int) width, (int) depth));

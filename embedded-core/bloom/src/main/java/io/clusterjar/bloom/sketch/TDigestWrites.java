@@ -45,8 +45,11 @@ final class TDigestWrites {
         if (compression <= 0) {
             throw new CommandError("ERR T-Digest: compression parameter needs to be a positive integer");
         }
+        if (compression > Integer.MAX_VALUE) {
+            throw new CommandError("ERR T-Digest: allocation failed"); // Redis refuses these too
+        }
         if (compression > TDigest.MAX_COMPRESSION) {
-            throw new CommandError("ERR T-Digest: allocation failed");
+            throw new CommandError("ERR T-Digest: compression exceeds the limit of " + TDigest.MAX_COMPRESSION);
         }
         return (int) compression;
     }

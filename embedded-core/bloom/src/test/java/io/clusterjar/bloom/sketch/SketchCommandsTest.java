@@ -139,12 +139,12 @@ class SketchCommandsTest {
         run("TOPK.RESERVE t 1 1 " + Tables.MAX_DEPTH + " 0.9");
         run("TDIGEST.CREATE d COMPRESSION " + TDigest.MAX_COMPRESSION);
 
-        assertRefused("CMS.INITBYDIM k 1 " + (Tables.MAX_DEPTH + 1), "invalid init arguments");
-        assertRefused("CMS.INITBYDIM k " + (Tables.MAX_BYTES / 4 + 1) + " 1", "invalid init arguments");
+        assertRefused("CMS.INITBYDIM k 1 " + (Tables.MAX_DEPTH + 1), "a depth of 2048");
+        assertRefused("CMS.INITBYDIM k " + (Tables.MAX_BYTES / 4 + 1) + " 1", "134217728 for width times depth");
         assertRefused("CMS.INITBYPROB k 1e-300 0.5", "invalid init arguments");
         assertRefused("TOPK.RESERVE k " + (TopK.MAX_K + 1), "limits");
         assertRefused("TOPK.RESERVE k 1 4294967295 4294967295 0.9", "limits");
-        assertRefused("TDIGEST.CREATE k COMPRESSION " + (TDigest.MAX_COMPRESSION + 1), "allocation failed");
+        assertRefused("TDIGEST.CREATE k COMPRESSION " + (TDigest.MAX_COMPRESSION + 1), "limit of 100000");
         assertThat(Tables.fits(Tables.MAX_BYTES / 4, 1, 4)).isTrue();
     }
 
