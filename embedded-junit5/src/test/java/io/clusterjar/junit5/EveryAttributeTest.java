@@ -2,6 +2,7 @@ package io.clusterjar.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.frameworks.DeploymentDescription;
 import java.lang.annotation.Annotation;
@@ -56,6 +57,8 @@ class EveryAttributeTest {
                 new String[] {"orders"},
                 Duration.class,
                 Duration.ofDays(30),
+                RedisModule[].class,
+                new RedisModule[] {RedisModule.JSON},
                 ServerVersion.class,
                 ServerVersion.VALKEY_9_1);
         List<Supplier<RegisteredExtension.Builder<?, ?>>> factories = List.of(

@@ -48,6 +48,7 @@ class EveryFlagTest {
         Class<?> type = option.auxiliaryTypes()[0];
         return switch (option.longestName()) {
             case "--config" -> "hz=20";
+            case "--modules" -> "json";
             case "--server-version" -> "valkey-9.1";
             default -> type == Path.class ? file.toString() : type == Duration.class ? "30d" : "5";
         };
