@@ -196,7 +196,7 @@ class UnusualRdbTest {
         "REDIS_7_2, REDIS_7_4, 16 016b 01 00 0161 0131, select ServerVersion.REDIS_7_4",
         "REDIS_8_8, REDIS_7_4, 63 016b, no ServerVersion reads it",
         "REDIS_7_2, REDIS_8_8, 07 016b 8145e25238df912c03 00, no ServerVersion reads it",
-        "REDIS_8_8, REDIS_8_8, 07 016b 8145e25238df912c03 00, value of type 7 (ReJSON-RL)"
+        "REDIS_8_8, REDIS_8_8, 07 016b 8145e25238df912c03 00, the JSON module is not loaded"
     })
     void shouldRecommendOnlyAVersionThatLoadsTheFile(
             ServerVersion reader, ServerVersion writer, String records, String message) throws IOException {
