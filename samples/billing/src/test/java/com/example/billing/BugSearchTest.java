@@ -9,12 +9,14 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that the rules of {@link BillingTest} find each bug, and that its fix removes the failure. */
+@Tag("once")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BugSearchTest {
     private static final int MAX_SEEDS = 200;
@@ -41,9 +43,20 @@ class BugSearchTest {
     }
 
     @Tag("slow")
+    @Tag("short")
+    @Test
+    void shouldFindShrinkAndReplayTheDoubleChargeWhenTheFaultsAreRandom() {
+        findShrinkAndReplay(Bug.DOUBLE_CHARGE);
+    }
+
+    @Tag("slow")
     @ParameterizedTest
-    @EnumSource
-    void shouldFindShrinkAndReplayTheBugWhenTheFaultsAreRandom(Bug bug) {
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DOUBLE_CHARGE")
+    void shouldFindShrinkAndReplayTheOtherBugsWhenTheFaultsAreRandom(Bug bug) {
+        findShrinkAndReplay(bug);
+    }
+
+    private void findShrinkAndReplay(Bug bug) {
         Simulation buggy = bug.simulation(billing, false);
         SeedResult failure = LongStream.rangeClosed(1, MAX_SEEDS)
                 .mapToObj(buggy::runSeed)
