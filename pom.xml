@@ -55,8 +55,10 @@
     <test.timeout.seconds>3600</test.timeout.seconds>
     <!-- The number of JVMs that run the test classes of a module. -->
     <test.forks>2</test.forks>
-    <!-- In short runs, the optimising compiler costs more than it saves. The profile "slow" and -Dtest turn it on. -->
+    <!-- In short runs, the optimising compiler costs more than it saves. -Dtest turns it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- The value for the profile "slow". Modules whose slow tests have long computations set it to nothing. -->
+    <test.jit.slow>-XX:TieredStopAtLevel=1</test.jit.slow>
     <!-- Writes the output of tests to files only. -Dtest turns this off. -->
     <test.quiet>true</test.quiet>
     <!-- JVM options that a plugin adds to the tests, such as a coverage agent. The command line cannot set them. -->
@@ -482,7 +484,7 @@
       <id>slow</id>
       <properties>
         <excludedGroups/>
-        <test.jit/>
+        <test.jit>${test.jit.slow}</test.jit>
       </properties>
     </profile>
     <!-- A test that -Dtest selects runs even if it is slow. The modules that -am adds need no matching test. -->

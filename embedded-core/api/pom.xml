@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.clusterjar.core</module.name>
+    <test.jit.slow/>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
   <properties>
     <module.name>io.clusterjar.chronicle</module.name>
     <chronicle-map.version>2026.1</chronicle-map.version>
+    <test.jit.slow/>
   </properties>
 
   <dependencies>

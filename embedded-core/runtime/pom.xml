@@ -18,6 +18,7 @@
     <module.name>io.clusterjar.runtime</module.name>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <internal-docs.phase>package</internal-docs.phase>
+    <test.jit.slow/>
   </properties>
 
   <dependencies>
