@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.clusterjar.edge</module.name>
+    <test.jit.slow/>
   </properties>
 
   <dependencies>

@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines with their own deployments and directories, connected by loopback sockets. */
@@ -95,6 +97,7 @@ class EdgeClusterTest {
 
     @Test
     @Tag("slow")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES) // It migrates 8,192 slots, which takes minutes on a busy machine.
     void shouldAddAndRemoveAMachineWhenLinksUseTls() throws IOException {
         try (EmbeddedRedis authority = EmbeddedRedis.builder().tls().start()) {
             Path[] pem = Stream.of("tls-cert-file", "tls-key-file", "tls-ca-cert-file")
