@@ -22,9 +22,10 @@ class LazySubsystemsTest {
     private static final List<Pattern> LAZY = List.of(
             // Lua, except for the two classes that ScriptingService initializes in advance
             Pattern.compile("io\\.clusterjar\\.lua\\.(?!value\\.(LuaString|Latin1)$).*"),
-            inEngine("scripting\\.(?!ScriptingService|(Script|Function)Command$).*"),
-            // The handlers of other value types; only the groups and their command names are registered
-            inEngine("command\\.(array|bitmap|geo|hash|hyperloglog|list|set|stream|zset)\\.(?!\\w+Commands?$).*"),
+            inEngine("scripting\\.(?!ScriptingService).*"),
+            // The command groups that the test does not use
+            inEngine("command\\.(array|bitmap|generic|geo|hash|hyperloglog|list|set|stream|zset)\\..*"),
+            inEngine("(admin\\.(ServerCommands|EngineInfo)|cluster\\.ClusterCommands|pubsub\\.PubSubCommands)"),
             inEngine("store\\.(List|Set|SortedSet|Stream|Array)Value"),
             inEngine("sentinel\\.(?!monitor\\.SentinelTrace).*"),
             inEngine("(proxy|fixture|cluster\\.migration|persistence\\.offheap)\\..*"),
@@ -41,7 +42,7 @@ class LazySubsystemsTest {
     void shouldNotLoadUnusedSubsystemsWhenAClusterFailsOver() throws Exception {
         List<String> loaded = loadedClasses();
 
-        assertThat(loaded).contains(ENGINE + "cluster.election.VoteRequest");
+        assertThat(loaded).contains(ENGINE + "cluster.election.VoteRequest", ENGINE + "command.string.StringCommands");
         for (Pattern lazy : LAZY) {
             assertThat(loaded.stream().filter(lazy.asMatchPredicate()))
                     .as("loaded classes that match %s", lazy)
