@@ -8,7 +8,7 @@ import java.util.Objects;
  * Directory storage for data sets larger than the heap. The least recently used values are moved to files that
  * <a href="https://github.com/OpenHFT/Chronicle-Map">Chronicle Map</a> maps into memory. This is transparent to
  * clients, except that {@code OBJECT ENCODING} can differ for a value that was moved. Keys and TTLs stay on the heap,
- * at about 50 bytes per key plus the key's length.
+ * at about 30 bytes per key plus the key's length.
  *
  * <pre>{@code
  * EmbeddedRedis.builder().storage(ChronicleStorage.at(directory).expecting(1_000_000, 500)).start();
