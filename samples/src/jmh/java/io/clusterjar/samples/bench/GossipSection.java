@@ -97,11 +97,11 @@ final class GossipSection {
                 clients.add(RedisProcesses.connect(port));
             }
             redis.createCluster();
-            Thread.sleep(SHORT_TIMEOUT.toMillis()); // until the replicas have synchronised and all nodes know the roles
+            redis.awaitReplicas();
             long packetsBefore = packets(clients);
             long startNs = System.nanoTime();
             double beforeUs = cpuUs(clients);
-            Thread.sleep(sizes.rounds() * SHORT_TIMEOUT.toMillis() / 2);
+            Thread.sleep(sizes.rounds() * SHORT_TIMEOUT.toMillis() / 2); // the measured period
             double cpuUs = cpuUs(clients) - beforeUs;
             long packets = packets(clients) - packetsBefore;
             return new Traffic(cpuUs / packets, packets * 1e9 / (System.nanoTime() - startNs) / nodes);

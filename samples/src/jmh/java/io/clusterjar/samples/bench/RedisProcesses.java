@@ -3,8 +3,10 @@ package io.clusterjar.samples.bench;
 import io.clusterjar.engine.port.net.Address;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,10 @@ final class RedisProcesses implements AutoCloseable {
     private final Path directory;
     private final List<Process> processes = new ArrayList<>();
     private final List<Integer> ports = new ArrayList<>();
+
+    private interface Condition {
+        boolean holds() throws IOException;
+    }
 
     RedisProcesses() throws IOException {
         directory = Files.createTempDirectory("redis");
@@ -94,22 +100,43 @@ final class RedisProcesses implements AutoCloseable {
         }
     }
 
+    /** Waits until the replicas of {@link #createCluster} have synchronised, and every node knows their roles. */
+    void awaitReplicas() throws IOException, InterruptedException {
+        int replicas = ports.size() / 2;
+        for (int port : ports) {
+            try (Jedis client = connect(port)) {
+                await(
+                        "port " + port + " to see " + replicas + " synchronised replicas",
+                        () -> !client.info("replication").contains("master_link_status:down")
+                                && client.clusterNodes().split("slave ", -1).length == replicas + 1);
+            }
+        }
+    }
+
     private static void awaitReply(int port, String expected, String request) throws IOException, InterruptedException {
+        await("port " + port + " to reply with " + expected, () -> repliesWith(port, expected, request));
+    }
+
+    private static boolean repliesWith(int port, String expected, String request) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write((request + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            byte[] reply = new byte[2048];
+            int length = socket.getInputStream().read(reply);
+            return new String(reply, 0, Math.max(0, length), StandardCharsets.US_ASCII).contains(expected);
+        } catch (ConnectException e) {
+            return false; // not yet listening
+        }
+    }
+
+    private static void await(String description, Condition condition) throws IOException, InterruptedException {
         long endNs = System.nanoTime() + TIMEOUT_NS;
         while (System.nanoTime() - endNs < 0) {
-            try (java.net.Socket socket = new java.net.Socket(InetAddress.getLoopbackAddress(), port)) {
-                socket.getOutputStream().write((request + "\r\n").getBytes(StandardCharsets.US_ASCII));
-                byte[] reply = new byte[2048];
-                int length = socket.getInputStream().read(reply);
-                if (new String(reply, 0, Math.max(0, length), StandardCharsets.US_ASCII).contains(expected)) {
-                    return;
-                }
-            } catch (java.net.ConnectException e) {
-                Thread.onSpinWait(); // not yet listening
+            if (condition.holds()) {
+                return;
             }
             Thread.sleep(1);
         }
-        throw new IllegalStateException("Timed out waiting for port " + port + " to reply with " + expected);
+        throw new IllegalStateException("Timed out waiting for " + description);
     }
 
     /** Returns the process that was started first. */
