@@ -52,9 +52,7 @@ final class ChronicleScenario {
                 client.executeBytes(SET, key(i), value(i));
             }
             report("`SET` per second", values * 1e9 / (System.nanoTime() - startNs));
-            startNs = System.nanoTime();
-            read(client, values / 5);
-            report("`GET` per second", values * 2e8 / (System.nanoTime() - startNs));
+            report("`GET` per second", readsPerSecond(client));
             report("Heap per value, in bytes", (UsedHeap.usedBytes() - beforeBytes) / (double) values);
         }
         try (Stream<Path> files = Files.walk(DIRECTORY)) {
@@ -65,8 +63,20 @@ final class ChronicleScenario {
         }
     }
 
-    private void read(LocalClient client, int count) {
-        new SplittableRandom(1).ints(count, 0, values).forEach(number -> {
+    /** The warm-up covers the JIT's work, and a checkpoint or an AOF rewrite that the writes have started. */
+    private double readsPerSecond(LocalClient client) {
+        Samples rates = new Samples();
+        int count = values / 5;
+        for (int i = 0; i < 2 * rounds; i++) {
+            long startNs = System.nanoTime();
+            read(client, count, i);
+            rates.add(count * 1e9 / (System.nanoTime() - startNs));
+        }
+        return rates.medianAfter(rounds);
+    }
+
+    private void read(LocalClient client, int count, long seed) {
+        new SplittableRandom(seed).ints(count, 0, values).forEach(number -> {
             if (!(client.executeBytes(GET, key(number)) instanceof byte[] found
                     && Arrays.equals(found, value(number)))) {
                 throw new IllegalStateException("Key " + number + " has an unexpected value");
@@ -87,7 +97,7 @@ final class ChronicleScenario {
             long startNs = System.nanoTime();
             try (EmbeddedRedis redis = start()) {
                 times.addTimeSince(startNs);
-                read(redis.client(), 1000);
+                read(redis.client(), 1000, i);
             }
         }
         return times.medianAfter(rounds);

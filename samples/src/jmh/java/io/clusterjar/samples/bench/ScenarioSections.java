@@ -69,7 +69,7 @@ final class ScenarioSections {
         report.heading("Chronicle storage");
         report.paragraph("""
                 %s values of %d bytes in a heap of 512 MB, with one in-process client and `appendfsync everysec`. The
-                start times are medians in a warm JVM.
+                `GET` rate and the start times are medians after a warm-up.
                 """.formatted(Report.count(sizes.keys()), ChronicleScenario.VALUE_BYTES));
         write(report, CHRONICLE_FLAGS, ChronicleScenario.class);
     }
