@@ -106,10 +106,13 @@ final class ForkedServer implements AutoCloseable {
         return new Jedis("127.0.0.1", port, 60_000);
     }
 
-    /** Returns ports that were free a moment ago, as were their cluster bus ports. */
+    /**
+     * Returns ports that were free a moment ago, as were their cluster bus ports. Both are below the ephemeral range,
+     * where an outgoing connection could take them before the server starts.
+     */
     static List<Integer> freePorts(int count) throws IOException {
         List<Integer> free = new ArrayList<>();
-        for (int port = 21_000 + (int) (ProcessHandle.current().pid() % 1000) * 10; free.size() < count; port++) {
+        for (int port = 12_000 + (int) (ProcessHandle.current().pid() % 1000) * 10; free.size() < count; port++) {
             if (isFree(port) && isFree(port + 10_000)) {
                 free.add(port);
             }

@@ -44,6 +44,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 class TutorialTest {
     private static final String CONFIGURATION = """
             port %d
+            bind 127.0.0.1
             cluster-enabled yes
             cluster-config-file nodes.conf
             cluster-node-timeout 5000
@@ -71,14 +72,15 @@ class TutorialTest {
         daemons.values().forEach(daemon -> daemon.onExit().join()); // a daemon holds its ports until it exits
     }
 
-    /** Waits until each parent process has exited and its daemon is serving. */
+    /** Waits until each parent process has exited and its daemon is serving. After a failure, the others still end. */
     private void start(Map<Integer, ForkedServer> parents) throws IOException, InterruptedException {
+        List<String> failures = new ArrayList<>();
         for (Map.Entry<Integer, ForkedServer> each : parents.entrySet()) {
             try (ForkedServer first = each.getValue()) {
-                int status = first.awaitExit();
-                assertThat(status)
-                        .as("%s%n%s", String.join("\n", first.printed), status == 0 ? "" : log(each.getKey()))
-                        .isZero();
+                if (first.awaitExit() != 0) {
+                    failures.add(String.join("\n", first.printed) + "\n" + log(each.getKey()));
+                    continue;
+                }
             }
             Matcher process = PROCESS.matcher(call(each.getKey(), "INFO", "server"));
             assertThat(process.find()).isTrue();
@@ -86,6 +88,7 @@ class TutorialTest {
                     each.getKey(),
                     ProcessHandle.of(Long.parseLong(process.group(1))).orElseThrow());
         }
+        assertThat(failures).as("servers that did not start").isEmpty();
     }
 
     private void startInTheirDirectories(List<Integer> ports) throws IOException, InterruptedException {
@@ -362,6 +365,7 @@ class TutorialTest {
             String options =
                     "--port %1$d --protected-mode yes --cluster-enabled yes --cluster-config-file nodes-%1$d.conf"
                             + " --cluster-node-timeout 2000 --appendonly yes --appendfilename appendonly-%1$d.aof"
+                            + " --bind 127.0.0.1"
                             + " --appenddirname appendonlydir-%1$d --dbfilename dump-%1$d.rdb --logfile %1$d.log --daemonize yes";
             parents.put(
                     port, ForkedServer.start(directory, options.formatted(port).split(" ")));

@@ -24,9 +24,9 @@ public final class Ports {
         return socket;
     }
 
-    /** Returns the first of {@code count} consecutive free ports whose bus ports are in range. */
+    /** Returns the first of {@code count} consecutive free ports. They and their bus ports are not ephemeral. */
     public static int freeRange(int count) throws java.io.IOException {
-        int begin = 20_100 + (int) (ProcessHandle.current().pid() % 1000) * 10; // Avoids collisions with other JVMs.
+        int begin = 12_100 + (int) (ProcessHandle.current().pid() % 1000) * 10; // Avoids collisions with other JVMs.
         for (int first = begin; first + count < Address.MAX_PORT + 1 - Address.BUS_PORT_OFFSET; first += count) {
             if (isFree(first, count)) {
                 return first;
