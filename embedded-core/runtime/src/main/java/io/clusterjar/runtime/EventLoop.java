@@ -591,7 +591,9 @@ final class EventLoop implements NetworkLoop {
         updateTime();
         inIteration = true;
         try {
-            return hasMemory() ? sockets.handleReady() : sockets.skipReady();
+            int handled = hasMemory() ? sockets.handleReady() : sockets.skipReady();
+            observableEvents += handled;
+            return handled;
         } catch (Throwable e) {
             failureHandler.onTaskFailed(this, e);
             return 1;

@@ -142,6 +142,27 @@ class LettuceClockTest {
                         resources.eventExecutorGroup());
     }
 
+    /** Without command timeouts, only the node's sockets show that the client is active. */
+    @Test
+    void shouldFinishAChainOfRequestsBeforeTheAdvanceEnds() {
+        client.setOptions(
+                ClientOptions.builder().timeoutOptions(TimeoutOptions.create()).build());
+        StatefulRedisConnection<String, String> untimed = client.connect();
+
+        for (int round = 1; round <= 100; round++) {
+            CompletableFuture<Long> first = new CompletableFuture<>();
+            CompletableFuture<Long> last = first;
+            for (int i = 0; i < 8; i++) {
+                last = last.thenCompose(previous -> untimed.async().incr("n"));
+            }
+            resources.timer().newTimeout(expired -> first.complete(0L), 1, TimeUnit.SECONDS);
+
+            redis.clock().advance(Duration.ofSeconds(1));
+
+            assertThat(last).isCompletedWithValue(8L * round);
+        }
+    }
+
     @Test
     void shouldReconnectAfterItsDelayInClusterTime() {
         redis.node(0).crash();
