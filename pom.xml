@@ -66,7 +66,7 @@
     <!-- The JVM flags that Chronicle Map needs, as listed in docs/getting-started/edge.md. -->
     <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.flags>
     <!-- JUnit tags that Surefire leaves out. The profile "slow" and -Dtest clear the list. -->
-    <excludedGroups>slow</excludedGroups>
+    <excludedGroups>slow,heavy</excludedGroups>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- False in the modules that every deployment loads: inflating their classes takes 5% of a cold start. -->

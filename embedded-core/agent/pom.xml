@@ -17,6 +17,8 @@
   <properties>
     <!-- An automatic module: the agent runs on the class path. -->
     <module.name>io.clusterjar.agent</module.name>
+    <!-- Each further JVM would spend several seconds loading Spring. -->
+    <test.forks>1</test.forks>
     <!-- Spring Boot 4 tests run on JUnit 6. -->
     <junit.version>6.0.3</junit.version>
     <!-- The previous major version of Lettuce, which uses Netty 4.1. -->

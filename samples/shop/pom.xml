@@ -18,6 +18,8 @@
 
   <properties>
     <module.name>com.example.shop</module.name>
+    <!-- Each further JVM would spend several seconds loading Spring. -->
+    <test.forks>1</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operations on all data must not silently cover only the part that one deployment holds. */
+@Tag("heavy")
 @Tag("once")
 class OutsideNodesTest {
     @TempDir

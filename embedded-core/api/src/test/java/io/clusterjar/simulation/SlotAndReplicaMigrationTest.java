@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
  * topology. {@code -Dclusterjar.test.seeds=10000} runs more seeds.
  */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
+@Tag("heavy")
 @Tag("once")
 class SlotAndReplicaMigrationTest {
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 15);

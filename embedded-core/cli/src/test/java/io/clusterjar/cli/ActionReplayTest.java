@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line that the API reports for an action must produce the same action. */
+@Tag("heavy")
 @Tag("once")
 class ActionReplayTest {
     private static final Pattern SHELL_WORD = Pattern.compile("(?:[^\\s'\"\\\\]|\\\\'|'[^']*'|\"[^\"]*\")+");

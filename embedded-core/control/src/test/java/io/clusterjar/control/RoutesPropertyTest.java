@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>{@code -Dclusterjar.test.seed=N} and {@code -Dclusterjar.test.rounds=N} select other and longer runs.
  */
+@Tag("heavy")
 @Tag("once")
 class RoutesPropertyTest {
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);

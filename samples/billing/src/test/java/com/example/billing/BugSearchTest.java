@@ -28,6 +28,7 @@ class BugSearchTest {
     /** Its copies share their class loaders, so only the first run loads Spring. */
     private final ApplicationWorkload billing = ApplicationWorkload.of(BillingApplication.class);
 
+    @Tag("heavy")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             DOUBLE_CHARGE   | @2s+5s partition all clients oneWay=true

@@ -88,6 +88,7 @@ class LettuceTest {
         }
     }
 
+    @Tag("heavy")
     @Test
     void shouldSpendExactlyFourMinutesOnFourAttemptsWhenPartitioned() {
         Simulation simulation = simulate(Retrying.class, Duration.ofSeconds(245));

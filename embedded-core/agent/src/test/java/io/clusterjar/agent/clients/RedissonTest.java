@@ -29,6 +29,7 @@ class RedissonTest {
         Deployments.assertRecovers(type, COUNTER);
     }
 
+    @Tag("heavy")
     @Test
     void shouldConnectToAnnouncedHostNames() {
         Deployments.assertUsesHostNames(COUNTER);

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles the Java of every kind of action, and checks that each one changes a second deployment in the same way. */
+@Tag("heavy")
 @Tag("once")
 class ActionReplayTest {
     private static final String FAULTS = """

@@ -68,6 +68,7 @@ class BusFuzzTest {
         return bytes;
     }
 
+    @Tag("heavy")
     @Test
     void shouldSurviveCorruptPackets() {
         recordPackets();

@@ -10,6 +10,7 @@ import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.testing.RealServer;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ClusterVersionsTest {
     private static final String OK = "+OK\r\n";
 
+    @Tag("heavy")
     @ParameterizedTest
     @EnumSource
     void shouldSettleByVersionWhenAScenarioRuns(VersionScenario scenario) {

@@ -142,6 +142,7 @@ class ScriptDebuggerTest {
         }
     }
 
+    @Tag("heavy")
     @Test
     void shouldStopALoopThatDoesNotEnd() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class ScansTest {
         assertThat(seen).containsExactlyInAnyOrderElementsOf(names("stays", 200));
     }
 
+    @Tag("heavy")
     @ParameterizedTest
     @CsvSource({
         "SET %s v, DEL %s, SCAN",

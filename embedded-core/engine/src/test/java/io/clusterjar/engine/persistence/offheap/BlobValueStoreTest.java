@@ -206,6 +206,7 @@ class BlobValueStoreTest {
         assertThat(offloaded.prepareCheckpoint()).isFalse();
     }
 
+    @Tag("heavy")
     @Test
     void shouldStoreValueThatNeedsNestedChunkIndexes() {
         byte[] text = text(140_000_000);
