@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compiles two versions of a module and checks the verdict. In the tables, {@code +} means {@code public}. */
-@Tag("heavy")
 @Tag("once")
 class ApiCheckerTest {
     private static final String MODULE = "module m { exports p; }";
