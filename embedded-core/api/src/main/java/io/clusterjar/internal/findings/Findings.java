@@ -24,8 +24,8 @@ public record Findings(
         long evictedRequests) {
     /** The note for a list of lost writes that is not complete. */
     public static final String INCOMPLETE =
-            "The list of lost writes is incomplete: the recording has overflowed, or data came from an unknown server"
-                    + " or is on one.";
+            "The list of lost writes is incomplete: the recording has overflowed, or a server outside the deployment"
+                    + " has held data.";
 
     /** Analyses a deployment, which may be closed. Returns empty if its requests are not recorded. */
     public static Optional<Findings> of(Deployment deployment) {
