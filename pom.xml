@@ -55,6 +55,8 @@
     <test.timeout.seconds>3600</test.timeout.seconds>
     <!-- The number of JVMs that run the test classes of a module. -->
     <test.forks>2</test.forks>
+    <!-- The heap is fixed, because nodes derive their memory limits from it, and its default depends on the machine. -->
+    <test.jvm>-ea -Xmx2g -XX:+UseSerialGC</test.jvm>
     <!-- In short runs, the optimising compiler costs more than it saves. -Dtest turns it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- The value for the profile "slow". Modules whose slow tests have long computations set it to nothing. -->
@@ -66,7 +68,7 @@
     <!-- The JVM flags that Chronicle Map needs, as listed in docs/getting-started/edge.md. -->
     <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.flags>
     <!-- JUnit tags that Surefire leaves out. The profile "slow" and -Dtest clear the list. -->
-    <excludedGroups>slow,heavy</excludedGroups>
+    <excludedGroups>slow,long</excludedGroups>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- False in the modules that every deployment loads: inflating their classes takes 5% of a cold start. -->
@@ -117,9 +119,11 @@
     <doclint>all,-missing</doclint>
     <palantir.version>2.80.0</palantir.version>
     <warnings.arg>-nowarn</warnings.arg>
+    <!-- A pattern for the files that Error Prone skips. .ci/changed extends it to the unchanged modules. -->
+    <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
     <!-- Disabled: style checks, and checks that conflict with the deliberate use of preallocated exceptions, byte
          arrays and ordinals. Every other finding fails the build. -->
-    <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* 
+    <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:${errorprone.excluded}
       -Xep:OperatorPrecedence:OFF -Xep:UnnecessaryParentheses:OFF
       -Xep:MissingSummary:OFF -Xep:NonApiType:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:InlineMeSuggester:OFF
       -Xep:StaticAssignmentOfThrowable:OFF -Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF
@@ -400,7 +404,7 @@
           <version>3.6.0</version>
           <configuration>
             <!-- No add-opens or other flags that users' tests would not have. -->
-            <argLine>@{measured} -ea -XX:+UseSerialGC ${test.jit}</argLine>
+            <argLine>@{measured} ${test.jvm} ${test.jit}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!-- Many tests provoke warnings. Their output and stack traces are in target/surefire-reports. -->
             <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
@@ -482,7 +486,7 @@
         <module>embedded-core/test-summary</module>
       </modules>
     </profile>
-    <!-- Adds the tests tagged "slow". Modules add their runs with older clients and Spring Boot under the same name. -->
+    <!-- Adds the tests tagged "slow" or "long". Modules add runs with older libraries under the same name. -->
     <profile>
       <id>slow</id>
       <properties>

@@ -85,7 +85,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{measured} -ea -XX:+UseSerialGC ${test.jit} ${chronicle.flags}</argLine>
+          <argLine>@{measured} ${test.jvm} ${test.jit} ${chronicle.flags}</argLine>
         </configuration>
       </plugin>
       <plugin>

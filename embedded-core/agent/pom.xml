@@ -191,7 +191,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{measured} -ea -XX:+UseSerialGC ${test.jit} "-javaagent:${project.build.directory}/${project.build.finalName}.jar"</argLine>
+          <argLine>@{measured} ${test.jvm} ${test.jit} "-javaagent:${project.build.directory}/${project.build.finalName}.jar"</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -77,7 +77,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{measured} -ea -XX:+UseSerialGC ${test.jit} "-javaagent:${io.clusterjar:clusterjar-agent:jar}"</argLine>
+          <argLine>@{measured} ${test.jvm} ${test.jit} "-javaagent:${io.clusterjar:clusterjar-agent:jar}"</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -76,7 +76,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Short test runs are faster without the C2 compiler. -->
-          <argLine>@{measured} -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>@{measured} ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
         </configuration>
       </plugin>
     </plugins>

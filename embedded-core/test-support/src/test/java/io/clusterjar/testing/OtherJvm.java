@@ -12,6 +12,9 @@ import java.util.Map;
 
 /** Starts a test class in a child JVM. */
 public final class OtherJvm {
+    /** The JVM's own default depends on the machine. A later option overrides this one. */
+    private static final String DEFAULT_HEAP = "-Xmx2g";
+
     private OtherJvm() {}
 
     /** Runs {@code main} with the class path of this JVM, and merges stderr into stdout. */
@@ -33,6 +36,7 @@ public final class OtherJvm {
     public static List<String> command(String javaHome, List<String> options, Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(javaHome, "bin", "java").toString());
+        command.add(DEFAULT_HEAP);
         command.addAll(options);
         command.addAll(List.of("-cp", classPath(main.getClassLoader()), main.getName()));
         command.addAll(List.of(arguments));
