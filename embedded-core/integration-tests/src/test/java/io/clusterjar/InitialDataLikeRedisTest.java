@@ -10,13 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Loads the files of a real server into a cluster, and the cluster's export into a real server. */
-@Tag("once")
 class InitialDataLikeRedisTest {
     private static final String LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)";
     private static final List<String> COMMANDS = List.of(

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operations on all data must not silently cover only the part that one deployment holds. */
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class OutsideNodesTest {
     @TempDir
     Path directory;

@@ -24,13 +24,11 @@ import io.lettuce.core.event.command.CommandFailedEvent;
 import io.lettuce.core.event.command.CommandListener;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
 
 /** The snippets about endpoints in docs/guides/managed-services.md, and the injected clients that it describes. */
-@Tag("once")
 @RedisStandalone(replicas = 1, customizer = ManagedServicesGuideTest.Managed.class)
 class ManagedServicesGuideTest {
     static class Managed implements DeploymentCustomizer<EmbeddedRedisBuilder> {

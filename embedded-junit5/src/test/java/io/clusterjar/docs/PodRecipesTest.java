@@ -20,11 +20,9 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import java.time.Duration;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shows how Lettuce handles a node at a new address and a loading replica; see guides/managed-services.md. */
-@Tag("once")
 @RedisCluster(replicas = 1)
 @SuppressWarnings("try") // the faults are only closed
 class PodRecipesTest {

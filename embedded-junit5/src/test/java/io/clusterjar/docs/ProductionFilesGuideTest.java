@@ -15,7 +15,6 @@ import io.clusterjar.simulation.client.SimulatedClient;
 import io.lettuce.core.api.StatefulRedisConnection;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.redisson.api.RedissonClient;
@@ -23,7 +22,6 @@ import org.redisson.client.codec.StringCodec;
 import redis.clients.jedis.UnifiedJedis;
 
 /** Runs the snippets of guides/production-files.md, with files that disable the default user. */
-@Tag("once")
 class ProductionFilesGuideTest {
     @Test
     void shouldApplyTheFileWhenABuilderNamesIt() {

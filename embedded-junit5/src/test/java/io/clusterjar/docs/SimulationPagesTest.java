@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -41,7 +40,6 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Runs the snippets of the simulation pages, and checks their fault plans and tables against the code. */
-@Tag("heavy")
 class SimulationPagesTest {
     private static final String GETTING_STARTED = "getting-started/simulation.md";
     private static final String FAULT_PLANS = "reference/fault-plans.md";

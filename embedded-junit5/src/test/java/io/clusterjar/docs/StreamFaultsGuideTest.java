@@ -9,7 +9,6 @@ import io.clusterjar.Fault;
 import io.clusterjar.junit5.Master;
 import io.clusterjar.junit5.RedisCluster;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -18,7 +17,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Runs the stream fault recipes of the network faults guide. */
 @SuppressWarnings("try")
-@Tag("once")
 @RedisCluster(replicas = 1)
 class StreamFaultsGuideTest {
     @Test

@@ -29,7 +29,7 @@ class OlderLibrariesTest {
 
     /** These versions take the code paths between those of the oldest and the current versions. */
     @Test
-    @Tag("once")
+    @Tag("long")
     void shouldWorkWithVersionsInBetween() throws Exception {
         SnippetProject.named(
                         "oldest",

@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * not dependencies of this build.
  */
 @Tag("slow")
-@Tag("once")
 @Timeout(value = SnippetProject.TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
 class OtherFrameworksTest {
     @TempDir
     Path directory;
 
     @Test
+    @Tag("long")
     void shouldRunTheSnippetsOfQuarkus() throws Exception {
         SnippetProject.named("quarkus")
                 .verify(
@@ -30,6 +30,7 @@ class OtherFrameworksTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunTheSnippetsOfTheOtherFrameworks() throws Exception {
         SnippetProject.named("others")
                 .verify(
@@ -45,7 +46,6 @@ class OtherFrameworksTest {
     }
 
     @Test
-    @Tag("short")
     void shouldRunTheSnippetOfSpock() throws Exception {
         SnippetProject.named("spock")
                 .verify(directory, "CartSpec.starts with an empty cart [item: pen, #1]", "ReportSpec.shouldFail");
@@ -53,6 +53,7 @@ class OtherFrameworksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {8, 11})
+    @Tag("long")
     void shouldCompileForAnOlderJava(int release) throws Exception {
         SnippetProject.named("java8", "-Dmaven.compiler.release=" + release)
                 .verify(

@@ -19,11 +19,9 @@ import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fault plans on live deployments. Most tests freeze the clock, so that only they move the plan forward. */
-@Tag("once")
 class ChaosTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final String REPAIRS = "@0+60000 wipe node-6; @0+60000 move node-1 from=0; @30000+1 crash node-2";

@@ -18,13 +18,11 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code lostWrites()} when a replica has failed to apply a write, or has accepted one from a client. */
-@Tag("once")
 class DivergedReplicaTest {
     /** A replica logs a warning for each command that it fails to apply. */
     private final Logger logger = Logger.getLogger("io.clusterjar.node");

@@ -14,12 +14,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 
 /** The findings in the message and page of a failed test. */
-@Tag("once")
 class FailureFindingsTest {
     private static final String PAGE = "Full timeline: ";
 

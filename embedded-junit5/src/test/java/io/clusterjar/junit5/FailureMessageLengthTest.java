@@ -27,8 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The message of a failed test has at most 25 lines and lists the nodes once. */
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class FailureMessageLengthTest {
     /** Returns the failure's message and the attached report. */
     private static String message(Throwable failure) {

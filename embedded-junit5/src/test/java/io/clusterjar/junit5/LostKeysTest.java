@@ -16,13 +16,11 @@ import io.clusterjar.internal.report.Section;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which keys a lost write has, and when its loss does not matter because they were gone. */
-@Tag("once")
 class LostKeysTest {
     private static EmbeddedRedis start() {
         return EmbeddedRedis.builder()

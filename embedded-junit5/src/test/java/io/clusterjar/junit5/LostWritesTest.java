@@ -14,14 +14,12 @@ import io.clusterjar.RequestPattern;
 import io.clusterjar.access.Handles;
 import io.clusterjar.internal.findings.Findings;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisException;
 
-@Tag("once")
 class LostWritesTest {
     private static Jedis connect(ClusterNode node) {
         return new Jedis("127.0.0.1", node.port(), 60_000);

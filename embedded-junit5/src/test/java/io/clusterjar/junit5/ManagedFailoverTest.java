@@ -30,13 +30,11 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The managed failover in virtual time. {@code -Dclusterjar.test.seeds=1..1000} widens the simulation. */
-@Tag("once")
 @SuppressWarnings("try") // faults are scopes
 class ManagedFailoverTest {
     private static final Duration LAG = Duration.ofSeconds(2);

@@ -14,11 +14,9 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lettuce logs more than the other clients, but must log nothing in a healthy run. */
-@Tag("heavy")
 class QuietClientsTest {
     private static final int MAX_RUNS = 5;
 

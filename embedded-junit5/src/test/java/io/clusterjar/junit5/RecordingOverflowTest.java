@@ -20,10 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("once")
 class RecordingOverflowTest {
     private static final int HEADER_BYTES = 16;
     private static final int FIELD_BYTES = 8;

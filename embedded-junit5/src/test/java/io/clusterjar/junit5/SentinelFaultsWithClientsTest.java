@@ -26,7 +26,6 @@ import redis.clients.jedis.RedisSentinelClient;
  * mode.
  */
 @RedisSentinel(replicas = 2, minReplicasToWrite = 1, downAfter = "5s")
-@Tag("once")
 @Tag("slow")
 class SentinelFaultsWithClientsTest {
     private EmbeddedSentinel redis;
@@ -64,7 +63,6 @@ class SentinelFaultsWithClientsTest {
     }
 
     @Test
-    @Tag("short")
     void shouldLoseNothingWhenAMasterIsPartitionedWithItsClients() {
         List<ServerNode> others = redis.servers().stream()
                 .filter(server -> !server.equals(master))
@@ -87,6 +85,7 @@ class SentinelFaultsWithClientsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldFailUntilAMajorityOfSentinelsIsReachable() {
         // Isolate the sentinels instead of restarting them. A restarted sentinel rejects replicas whose master link has
         // been down for longer than it has observed.
@@ -107,6 +106,7 @@ class SentinelFaultsWithClientsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldStayWithTheMasterWhenItsLinkFlaps() {
         try (Fault frozen = redis.clock().freeze()) { // otherwise a JVM pause would lengthen the outage
             for (int i = 0; i < 5; i++) {
@@ -123,6 +123,7 @@ class SentinelFaultsWithClientsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldWaitForSentinelsWhoseClocksHaveJumped() {
         redis.sentinels().forEach(sentinel -> sentinel.clock().skew(Duration.ofMinutes(5)));
         redis.clock().advance(Duration.ofSeconds(1));

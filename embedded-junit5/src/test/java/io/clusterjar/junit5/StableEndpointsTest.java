@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,7 +35,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Stable endpoints on real sockets. The clock is frozen, so only the tests let the lag pass. */
-@Tag("once")
 @SuppressWarnings("try") // faults are scopes
 class StableEndpointsTest {
     private static final Duration LAG = Duration.ofSeconds(5);

@@ -17,13 +17,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Stream faults on real sockets. */
-@Tag("once")
 @RedisStandalone
 class StreamFaultsTest {
     private static final Duration GAP = Duration.ofMillis(1);

@@ -15,13 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Runs the recipes over TCP and in virtual time, and checks that docs/guides/recipes.md shows only these. */
-@Tag("once")
 class CookbookTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
     private static final Pattern BODY = Pattern.compile("\\) \\{\n(.*?)\n    }\n", Pattern.DOTALL);

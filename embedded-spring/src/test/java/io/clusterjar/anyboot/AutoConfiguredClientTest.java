@@ -161,8 +161,7 @@ class AutoConfiguredClientTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
-    @Tag("once")
+    @Tag("long")
     void shouldReachEveryTopologyWithEveryClient(Setting setting) throws IOException {
         for (Client client : Client.values()) {
             for (Topology topology : Topology.values()) {

@@ -32,7 +32,6 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Applications that start as under {@code bootTestRun}, outside Spring's test framework. */
 @Tag("slow")
-@Tag("once")
 class DevelopmentTimeTest {
     /** Settings for another Redis, which the deployment must override. Nothing listens on port 1. */
     private static final String[] PRODUCTION = {
@@ -109,6 +108,7 @@ class DevelopmentTimeTest {
                 AnnotatedSentinel.class,
                 ImportedStandalone.class
             })
+    @Tag("long")
     void shouldConnectAndLogTheAddressesWhenAConfigurationDeclaresRedis(Class<?> configuration) {
         RedisDeployment deployment;
         LoggedLines log = new LoggedLines();
@@ -158,6 +158,7 @@ class DevelopmentTimeTest {
 
     @ParameterizedTest
     @ValueSource(classes = {PlainStandalone.class, AnnotatedStandalone.class})
+    @Tag("long")
     void shouldCloseTheDeploymentAfterItsClients(Class<?> configuration) {
         AtomicReference<?> lastReply;
         try (ConfigurableApplicationContext context = SpringApplication.from(ShopApplication::main)
@@ -180,6 +181,7 @@ class DevelopmentTimeTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotConnectToABeanWithoutTheAnnotation() {
         try (ConfigurableApplicationContext context = run(Unconnected.class)) {
             assertThat(context.getEnvironment().containsProperty("spring.data.redis.port"))
@@ -188,6 +190,7 @@ class DevelopmentTimeTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNameBothSourcesWhenTwoDeclareADeployment() {
         assertThatThrownBy(() -> SpringApplication.from(ShopApplication::main)
                         .with(AnnotatedStandalone.class, PlainStandalone.class)
@@ -203,13 +206,13 @@ class DevelopmentTimeTest {
     static class Invalid {}
 
     @Test
+    @Tag("long")
     void shouldNameTheConfigurationWhenAnAttributeIsInvalid() {
         assertThatThrownBy(() -> run(Invalid.class))
                 .hasMessageContainingAll("@EmbeddedRedisCluster on " + Invalid.class.getName(), "soon");
     }
 
     @Test
-    @Tag("short")
     void shouldStartAnAnnotatedConfigurationWithoutSpringBootTestcontainers() {
         SpringApplication application = new SpringApplication(ShopApplication.class, AnnotatedStandalone.class);
         application.setResourceLoader(new DefaultResourceLoader(new FilteredClassLoader(ServiceConnection.class)));

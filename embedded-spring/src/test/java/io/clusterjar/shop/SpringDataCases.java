@@ -10,7 +10,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.domain.Range;
@@ -47,7 +46,6 @@ abstract class SpringDataCases {
     PriceService prices;
 
     @Test
-    @Tag("short")
     void shouldWorkOnEveryTypeThroughTheTemplate() {
         redis.opsForValue().set("value", "1");
         assertThat(redis.opsForValue().increment("value")).isEqualTo(2);

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.springframework.boot.test.context.SpringBootTest;
 
-@Tag("once")
 @Tag("slow")
 class SpringDataWithLettuceTest {
     private static final String CLIENT = "spring.data.redis.client-type=lettuce";

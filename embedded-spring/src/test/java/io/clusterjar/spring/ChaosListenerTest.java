@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.clusterjar.EmbeddedCluster;
 import java.lang.reflect.Method;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -13,7 +12,6 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestContextManager;
 
-@Tag("once")
 @SpringBootTest(classes = SampleApplication.class)
 @EmbeddedRedisCluster(replicas = 1, failOnFaultsLeft = true)
 @DirtiesContext

@@ -7,14 +7,12 @@ import io.clusterjar.SentinelNode;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** {@link BetweenTests#EMPTY} restores the clocks, although it does not reset the deployment. */
-@Tag("once")
 @DirtiesContext
 @SpringJUnitConfig(ClockBetweenTestsTest.NoBeans.class)
 @EmbeddedRedisSentinel(betweenTests = BetweenTests.EMPTY)

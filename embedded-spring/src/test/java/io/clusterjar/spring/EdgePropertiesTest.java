@@ -45,7 +45,6 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.test.context.TestContextManager;
 
-@Tag("heavy")
 class EdgePropertiesTest {
     @TempDir
     Path directory;

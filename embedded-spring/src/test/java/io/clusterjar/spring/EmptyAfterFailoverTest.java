@@ -8,14 +8,12 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** {@link BetweenTests#EMPTY} moves pooled connections to the new master, even while the endpoint lags. */
-@Tag("once")
 @SpringBootTest(
         classes = SampleApplication.class,
         properties = {"clusterjar.record-requests=false", "spring.data.redis.lettuce.pool.enabled=true"})

@@ -7,13 +7,11 @@ import io.clusterjar.RedisModule;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** An index that the application creates at startup survives each cleanup. */
-@Tag("once")
 class IndexesBetweenTestsTest {
     /** Has no annotation, so that the component scans of other tests skip it. */
     static class Application {

@@ -16,7 +16,6 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.RedisTemplate;
@@ -30,7 +29,6 @@ import org.springframework.session.data.redis.RedisIndexedSessionRepository;
 import org.springframework.session.events.SessionExpiredEvent;
 
 /** Runs unmodified Spring Integration locks, ShedLock and Spring Session. */
-@Tag("heavy")
 class LockAndSessionLibrariesTest {
     private final List<Object> events = new CopyOnWriteArrayList<>();
     private final RedisMessageListenerContainer messages = new RedisMessageListenerContainer();

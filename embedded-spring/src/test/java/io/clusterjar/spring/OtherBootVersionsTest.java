@@ -54,13 +54,13 @@ class OtherBootVersionsTest {
         "3.5.16, 3.52.0, 35",
         "4.0.0, 4.1.0, 40"
     })
-    @Tag("once")
+    @Tag("long")
     void shouldPassWithTheVersionsInBetween(String boot, String redisson, String redissonData) throws Exception {
         shouldPassWithManagedVersions(boot, redisson, redissonData);
     }
 
     @Test
-    @Tag("once")
+    @Tag("long")
     void shouldPassWithJUnit4AndNoJupiter() throws Exception {
         assertThat(BootProject.create("junit4", directory).test("-Dboot=2.7.18"))
                 .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
@@ -68,7 +68,7 @@ class OtherBootVersionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.6.15", "2.3.12.RELEASE"})
-    @Tag("once")
+    @Tag("long")
     void shouldNameTheMinimumWhenSpringBootIsTooOld(String boot) throws Exception {
         assertThat(BootProject.create("junit4", directory).test("-Dboot=" + boot, "-Dmaven.test.failure.ignore"))
                 .contains("requires Spring Boot 2.7 or later, but found Spring Boot " + boot)

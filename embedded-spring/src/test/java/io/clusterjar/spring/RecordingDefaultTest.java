@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.clusterjar.EmbeddedRedis;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.TestConfiguration;
@@ -16,7 +15,6 @@ import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** The default request recording. The contexts have no auto-configuration, so they start quickly. */
-@Tag("once")
 class RecordingDefaultTest {
     private static final String PROPERTY = "clusterjar.record-requests";
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.TestConfiguration;
@@ -13,7 +12,6 @@ import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** The property {@code clusterjar.skip-idle-time}. The context has no auto-configuration, so it starts quickly. */
-@Tag("once")
 @DirtiesContext
 @SpringJUnitConfig(SkipIdleTimePropertyTest.NoBeans.class)
 @TestPropertySource(properties = "clusterjar.skip-idle-time=false")

@@ -6,7 +6,6 @@ import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -14,7 +13,6 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** The application connects through the primary endpoint. */
-@Tag("once")
 @SpringBootTest(classes = SampleApplication.class)
 @EmbeddedRedisStandalone(replicas = 1, customizer = StableEndpointsApplicationTest.Managed.class)
 class StableEndpointsApplicationTest {

@@ -22,7 +22,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 
 /** Runs the edge sample in a separate JVM, kills it repeatedly, and cuts and restores its link. */
-@Tag("once")
 @Tag("slow")
 class EdgeTest {
     private static final List<String> FLAGS = List.of(
@@ -93,6 +92,7 @@ class EdgeTest {
 
     /** The first version of the command sent events under their local IDs, and was stopped before it deleted two. */
     @Test
+    @Tag("long")
     void shouldOpenADirectoryOfTheFirstVersionAndDeliverItsEventsOnce() throws IOException {
         try (EmbeddedRedis centre = EmbeddedRedis.builder().start();
                 Jedis central = new Jedis("127.0.0.1", centre.port(), TIMEOUT_MS)) {
@@ -142,7 +142,6 @@ class EdgeTest {
     }
 
     @Test
-    @Tag("short")
     void shouldDeliverEachEventOnceDespiteKillsAndLinkFailures() throws Exception {
         try (EmbeddedRedis centre = EmbeddedRedis.builder().start();
                 LocalClient centralClient = centre.client()) {

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,7 +25,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 
 /** Runs the {@code edge} command against a real master of each version. Isolated, because it sets a system property. */
-@Tag("once")
 @Isolated
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The real servers do not run on Windows")
 @ExtendWith(QuietEdgeLog.class)

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("once")
 @Tag("slow")
 class ScaleDemoTest {
     @Test
+    @Tag("long")
     void shouldMatchRedisFormulasWhenAClusterIsMeasured(@TempDir Path directory) throws IOException {
         Path page = directory.resolve("scale.html");
         CapturedOutput out = new CapturedOutput();
@@ -26,7 +26,6 @@ class ScaleDemoTest {
     }
 
     @Test
-    @Tag("short")
     void shouldSendNoMorePacketsThanPredictedWhenAClusterIsIdle() {
         ScalePoint point = ScaleDemo.measure(40);
 

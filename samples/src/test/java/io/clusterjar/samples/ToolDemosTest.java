@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.Timeline;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("heavy")
 class ToolDemosTest {
     private final CapturedOutput out = new CapturedOutput();
 

@@ -12,11 +12,9 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares {@code lostWrites()} with the keys that are read back. {@code -Dclusterjar.test.seeds=1000} widens the simulation. */
-@Tag("once")
 class LostWritesAgreementTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);

@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
  * have the data that {@code appendfsync} guarantees. {@code -Dclusterjar.test.seeds=10000} runs more seeds.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@Tag("once")
 class AofPowerLossTest {
     private static final int SEEDS = Integer.getInteger("clusterjar.test.seeds", 300);
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);

@@ -14,14 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the invariants while slots migrate atomically. {@code -Dclusterjar.test.seeds=1000} runs more seeds. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("once")
 class AtomicMigrationSimulationTest {
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 3);
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);

@@ -14,14 +14,12 @@ import io.clusterjar.simulation.plan.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies the plan steps {@code relocate}, {@code reassign} and {@code loading}. */
-@Tag("once")
 class RestartsInPlansTest {
     private static final FaultMix MIX = FaultMix.standard()
             .weight(FaultMix.Kind.RELOCATE, 30)

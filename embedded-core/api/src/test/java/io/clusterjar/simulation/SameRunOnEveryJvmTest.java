@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
  * identity hashes, and every other installed JDK.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("once")
 @Tag("slow")
 class SameRunOnEveryJvmTest {
     private static final String OWN_HOME = System.getProperty("java.home");
@@ -31,6 +30,7 @@ class SameRunOnEveryJvmTest {
     private static final int INTERPRETED_SEEDS = 1;
 
     @Test
+    @Tag("long")
     void shouldRunTheSameWhenItIsRunAgain() {
         assertThat(TraceHashes.lines(SEEDS))
                 .isEqualTo(TraceHashes.lines(SEEDS))
@@ -38,19 +38,20 @@ class SameRunOnEveryJvmTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunTheSameWhenNothingIsCompiled() throws Exception {
         assertThat(hashesInNewJvm(OWN_HOME, INTERPRETED_SEEDS, "-Xint"))
                 .isEqualTo(TraceHashes.lines(INTERPRETED_SEEDS));
     }
 
     @Test
+    @Tag("long")
     void shouldRunTheSameWhenIdentityHashesDiffer() throws Exception {
         assertThat(hashesInNewJvm(OWN_HOME, SEEDS, "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"))
                 .isEqualTo(TraceHashes.lines(SEEDS));
     }
 
     @Test
-    @Tag("short")
     void shouldRunTheSameOnOtherJdks() throws Exception {
         List<Path> others = Jdks.others();
         Assumptions.assumeFalse(others.isEmpty(), "skipped: no other JDK from 17 on in " + Jdks.INSTALLED);

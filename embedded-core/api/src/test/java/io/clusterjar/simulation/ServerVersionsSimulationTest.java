@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Simulates the later versions and upgrades to them. {@code -Dclusterjar.test.seeds=1000} runs more seeds. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("once")
 class ServerVersionsSimulationTest {
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 1);
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Timeout;
  * topology. {@code -Dclusterjar.test.seeds=10000} runs more seeds.
  */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class SlotAndReplicaMigrationTest {
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 15);
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);

@@ -13,12 +13,10 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("once")
 class StandaloneSimulationTest {
     private static Simulation simulation(int replicas) {
         List<Invariant> invariants = new ArrayList<>(Invariants.all());

@@ -7,13 +7,11 @@ import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Checks all invariants under the standard fault mix. {@code -Dclusterjar.test.seeds=10000} runs more seeds. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("once")
 class StandardMixTest {
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 6);
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);

@@ -6,12 +6,10 @@ import io.clusterjar.check.Invariants;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultMix.Kind;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the invariants under Valkey's election timing and replicated slot migrations. */
-@Tag("once")
 class ValkeyFailoverSimulationTest {
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 2);
 

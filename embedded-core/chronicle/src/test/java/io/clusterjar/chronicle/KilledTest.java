@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dclusterjar.test.kills=1000} sets the number of rounds.
  */
 @Timeout(value = 5, unit = TimeUnit.HOURS)
-@Tag("once")
 @Tag("slow")
 class KilledTest {
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.kills", 10);
@@ -92,7 +91,6 @@ class KilledTest {
     }
 
     @Test
-    @Tag("short")
     void shouldLoseNothingThatWasAcknowledgedWhenItIsKilled() throws Exception {
         long last = 0;
         String digest = "0".repeat(40);

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line that the API reports for an action must produce the same action. */
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class ActionReplayTest {
     private static final Pattern SHELL_WORD = Pattern.compile("(?:[^\\s'\"\\\\]|\\\\'|'[^']*'|\"[^\"]*\")+");
     private static final Pattern QUOTED = Pattern.compile("\\\\(')|(['\"])(.*?)\\2");

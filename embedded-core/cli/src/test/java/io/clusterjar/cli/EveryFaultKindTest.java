@@ -47,8 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every kind of fault is the same in Java, in a plan, over HTTP, on the command line and in an action's Java. */
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryFaultKindTest {
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a separate JVM shows: signals, and the server's exit. */
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class ProcessTest {
     private static final int SIGTERM_EXIT_CODE = 143;
 

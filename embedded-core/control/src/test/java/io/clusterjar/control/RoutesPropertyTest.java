@@ -32,8 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>{@code -Dclusterjar.test.seed=N} and {@code -Dclusterjar.test.rounds=N} select other and longer runs.
  */
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class RoutesPropertyTest {
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 2);

@@ -96,8 +96,7 @@ class EdgeClusterTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("once")
+    @Tag("long")
     @Timeout(value = 10, unit = TimeUnit.MINUTES) // It migrates 8,192 slots, which takes minutes on a busy machine.
     void shouldAddAndRemoveAMachineWhenLinksUseTls() throws IOException {
         try (EmbeddedRedis authority = EmbeddedRedis.builder().tls().start()) {

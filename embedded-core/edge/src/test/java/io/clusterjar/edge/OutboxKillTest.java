@@ -24,7 +24,6 @@ import redis.clients.jedis.Jedis;
  * -Dclusterjar.test.outbox.long=true} selects 100,000 events and 100 kills.
  */
 @Tag("slow")
-@Tag("once")
 class OutboxKillTest {
     private static final boolean LONG = Boolean.getBoolean("clusterjar.test.outbox.long");
     private static final int EVENTS = LONG ? 100_000 : 3000;
@@ -61,7 +60,6 @@ class OutboxKillTest {
     }
 
     @Test
-    @Tag("short")
     @Timeout(600)
     void shouldDeliverEachEventOnceAndInOrderWhenEitherSideIsKilled() throws IOException {
         long seed = new Random().nextLong();

@@ -31,7 +31,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the layer rules of ARCHITECTURE.md. Node code must not use a real clock, thread, random source, socket or
  * file, because it could then not be replayed from a seed.
  */
-@Tag("once")
 class ArchitectureTest {
 
     private static final String ROOT = "io.clusterjar";

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Compiles and runs a user program on the module path and on the class path, with every installed JDK. The program uses
  * every exported package and no JVM flag.
  */
-@Tag("once")
 @Tag("slow")
 class JavaModuleTest {
     private static final String MODULE = "io.clusterjar.core";
@@ -85,7 +84,6 @@ class JavaModuleTest {
     }
 
     @Test
-    @Tag("short")
     void shouldRunOnTheModulePathWithoutFlags() throws Exception {
         for (Path jdk : Jdks.all()) {
             Path classes = compile(jdk, "-p", PROGRAM, USERS_MODULE);
@@ -99,6 +97,7 @@ class JavaModuleTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunOnTheClassPathWithoutFlags() throws Exception {
         for (Path jdk : Jdks.all()) {
             Path classes = compile(jdk, "-cp", PROGRAM);
@@ -118,6 +117,7 @@ class JavaModuleTest {
         "io.clusterjar.engine.core, Engine",
         "io.clusterjar.lua.value, LuaTable"
     })
+    @Tag("long")
     void shouldNotCompileWhenAModuleUsesInternalPackages(String packageName, String type) throws Exception {
         String source = "package shop; class Main { " + packageName + "." + type + " internal; }";
 

@@ -61,7 +61,6 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -69,7 +68,6 @@ import org.junit.jupiter.api.TestInstance;
  * Checks that every public method and constructor rejects null for a non-nullable parameter, and names the parameter.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("once")
 @SuppressWarnings("deprecation") // deprecated types need samples too
 class NullArgumentsTest {
     private final EmbeddedCluster cluster =

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that public signatures use only exported types, and that public types have a {@code @since} tag. */
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class PublicApiTest {
     private static final JavaClasses CLASSES = CoreClasses.all();
 

@@ -6,40 +6,49 @@ import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The default CI run leaves out tests tagged both "slow" and "once", but keeps one case of each such class. */
+/** Checks the two tags that divide the tests into the three tiers of CONTRIBUTING.md. */
 class TestTiersTest {
-    private static final Pattern WORD = Pattern.compile("\\b[A-Z]\\w+");
+    private static final Pattern OTHER_TAG = Pattern.compile("(?m)^ *@Tags?\\((?!\"(slow|long)\"\\))");
+    private static final Pattern LONG_TAG = Pattern.compile("(?m)^ *@Tag\\(\"long\"\\)");
+    private static final Pattern TEST = Pattern.compile("(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
 
-    @Test
-    void shouldKeepAShortCaseOfEveryLongTestClass() throws IOException {
-        Map<String, String> sources = new TreeMap<>();
+    private static final Map<Path, String> SOURCES = new LinkedHashMap<>();
+
+    @BeforeAll
+    static void readSources() throws IOException {
         for (Path directory : Repository.sourceDirectories()) {
             for (Path file : Repository.javaFiles(directory)) {
-                sources.merge(
-                        file.getFileName().toString().replace(".java", ""), Files.readString(file), String::concat);
+                SOURCES.put(file, Files.readString(file));
             }
         }
+    }
 
-        assertThat(sources.keySet())
-                .filteredOn(name -> hasClassTag(sources.get(name), "slow") && hasClassTag(sources.get(name), "once"))
-                .isNotEmpty()
-                .filteredOn(name -> !hasShortCase(sources.get(name), sources))
-                .as("classes that need one test tagged \"short\"")
+    @Test
+    void shouldUseOnlyTheTagsOfTheTiers() {
+        assertThat(SOURCES.keySet())
+                .filteredOn(file -> count(OTHER_TAG, file) > 0)
+                .as("tests with a tag other than \"slow\" and \"long\"")
                 .isEmpty();
     }
 
-    /** The case can be inherited, so this also searches the types that the class names. */
-    private static boolean hasShortCase(String source, Map<String, String> sources) {
-        return WORD.matcher(source).results().anyMatch(type -> sources.getOrDefault(type.group(), "")
-                .contains("@Tag(\"short\")"));
+    @Test
+    void shouldKeepOneTestOfEveryClassInTheDefaultCiRun() {
+        assertThat(SOURCES.keySet())
+                .filteredOn(file -> count(LONG_TAG, file) > 0)
+                .isNotEmpty()
+                .filteredOn(file ->
+                        SOURCES.get(file).contains("\n@Tag(\"long\")") || count(LONG_TAG, file) >= count(TEST, file))
+                .as("classes that need one test without the tag \"long\"")
+                .isEmpty();
     }
 
-    private static boolean hasClassTag(String source, String tag) {
-        return source.contains("\n@Tag(\"" + tag + "\")");
+    private static long count(Pattern pattern, Path file) {
+        return pattern.matcher(SOURCES.get(file)).results().count();
     }
 }

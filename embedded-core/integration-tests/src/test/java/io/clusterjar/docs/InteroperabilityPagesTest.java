@@ -14,15 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the snippets of the pages about real Redis, data exchange and configuration files. */
-@Tag("once")
 class InteroperabilityPagesTest {
     @Test
-    @Tag("comparison")
     void shouldFailOverWhenNodesAreProcesses() {
         RealRedis.require(RealServer.REDIS_7_0);
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()

@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +25,6 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Runs the examples in the Javadoc of the exported packages, and checks that the Javadoc matches them. */
-@Tag("once")
 class PackagePagesTest {
     private static final String BEGIN = " * <pre>{@code";
     private static final String END = " * }</pre>";

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EmbeddedRedisParameter.class)
 @BesideRedis
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("once")
 class ProgramsInScriptsLikeRedisTest {
     private final RealRedis redis;
     private final EmbeddedRedis embedded;

@@ -13,11 +13,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code redis-cli --tls} with a deployment's generated certificates. */
-@Tag("once")
 class RedisCliOverTlsTest {
     private EmbeddedCluster cluster;
 

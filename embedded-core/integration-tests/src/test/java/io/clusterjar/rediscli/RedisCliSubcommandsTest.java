@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs {@code redis-cli --cluster} subcommands while clients write. No write may be lost or duplicated, and
  * {@code check} must pass afterwards. {@code cluster.RedisCliTest} covers {@code create}.
  */
-@Tag("once")
 class RedisCliSubcommandsTest {
     private EmbeddedCluster cluster;
     private CountingClients clients;

@@ -2,13 +2,11 @@ package io.clusterjar.lua;
 
 import io.clusterjar.testing.OptionalProgram;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Compares the output of random programs with PUC Lua 5.1, including errors and table iteration order. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("once")
 class LuaLikeReferenceTest {
     @Test
     void shouldMatchReferenceOutputForRandomPrograms() {

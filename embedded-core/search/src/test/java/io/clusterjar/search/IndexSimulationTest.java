@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * The properties {@code search.seeds} and {@code search.firstSeed} select more seeds, and
  * {@code search.rdbPreamble=no} rewrites the AOF as commands.
  */
-@Tag("heavy")
 class IndexSimulationTest {
     private static final String INVARIANT = "indexEqualsRebuilt";
     private static final String INDEXED_ON_MASTER = "documents on a master";

@@ -14,13 +14,11 @@ import redis.clients.jedis.Jedis;
 /** The server logs failure reports of other cluster nodes as Redis does. */
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("once")
 class ClusterLogTest {
     @TempDir
     private Path directory;
 
     @Test
-    @Tag("short")
     void shouldLogFailureReportWhenLevelIsVerbose() throws IOException {
         List<Integer> ports = ForkedServer.freePorts(3);
         try (ForkedServer observer = start(ports.get(0));

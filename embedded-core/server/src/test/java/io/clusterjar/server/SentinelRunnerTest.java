@@ -21,7 +21,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
 @Tag("slow")
-@Tag("once")
 class SentinelRunnerTest {
     @TempDir
     private Path directory;
@@ -32,7 +31,6 @@ class SentinelRunnerTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
-    @Tag("short")
     void shouldFailOverAndPersistNewMaster() throws Exception {
         int port = ForkedServer.freePorts(1).get(0);
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
@@ -85,6 +83,7 @@ class SentinelRunnerTest {
     }
 
     @Test
+    @Tag("long")
     void shouldCrashWhenFailureIsSimulated() throws Exception {
         int port = ForkedServer.freePorts(1).get(0);
         try (EmbeddedRedis redis =
@@ -119,6 +118,7 @@ class SentinelRunnerTest {
         "--sentinel, sentinel quorum cart 2, No such master with specified name.",
         "--save, sentinel monitor cart 127.0.0.1 7000 1, sentinel directive while not in sentinel mode"
     })
+    @Tag("long")
     void shouldReportInvalidLine(String option, String line, String reason) throws Exception {
         write("port " + ForkedServer.freePorts(1).get(0), line);
         try (ForkedServer sentinel = ForkedServer.start(directory, "watch.conf", option)) {
@@ -129,6 +129,7 @@ class SentinelRunnerTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotRunWithoutAFile() throws Exception {
         try (ForkedServer sentinel = ForkedServer.start(directory, "--sentinel")) {
             assertThat(sentinel.awaitExit()).isEqualTo(1);

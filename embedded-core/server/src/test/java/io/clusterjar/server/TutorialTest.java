@@ -38,7 +38,6 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Follows the Redis Cluster setup instructions with this server in place of {@code redis-server}. */
 @Tag("slow")
-@Tag("once")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class TutorialTest {
@@ -246,7 +245,6 @@ class TutorialTest {
      * Cluster</a>: six processes, a crash, a restart, a manual failover, and adding and removing two nodes.
      */
     @Test
-    @Tag("short")
     void shouldCompleteClusterTutorial() throws Exception {
         requireTool();
         List<Integer> all = ForkedServer.freePorts(8);
@@ -357,6 +355,7 @@ class TutorialTest {
 
     /** Covers the start, create, stop and clean steps of {@code utils/create-cluster}. */
     @Test
+    @Tag("long")
     void shouldBeStartedStoppedAndCleanedByCreateCluster() throws Exception {
         requireTool();
         List<Integer> ports = ForkedServer.freePorts(6);

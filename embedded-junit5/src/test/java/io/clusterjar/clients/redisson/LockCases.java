@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RFencedLock;
 import org.redisson.api.RLock;
@@ -19,7 +18,6 @@ import org.redisson.api.RReadWriteLock;
 @SuppressWarnings({"try", "LockNotBeforeTry"}) // faults are scoped by try; the tests unlock explicitly
 interface LockCases extends RedissonFixture {
     @Test
-    @Tag("short")
     default void shouldReleaseALockWhenItsLeaseExpires() {
         RLock lock = redisson().getLock("lease");
         lock.lock(10, TimeUnit.SECONDS);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedRedis;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.BatchOptions;
 import org.redisson.api.RBatch;
@@ -13,7 +12,6 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.ReadMode;
 
 /** Redisson implements {@code skipResult()} with {@code CLIENT REPLY}, also inside a transaction. */
-@Tag("once")
 class RedissonBatchTest {
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // the batch skips the results

@@ -8,7 +8,6 @@ import io.clusterjar.ServerVersion;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,7 +17,6 @@ import org.redisson.config.ReadMode;
 
 /** Redisson's {@code RMapCacheNative}, which uses hash field TTLs, through a failover. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
-@Tag("once")
 class RedissonNativeCacheTest {
     private static final String KEY = "sessions";
 

@@ -14,7 +14,6 @@ import org.redisson.config.ReadMode;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
-@Tag("once")
 @Tag("slow")
 class RedissonOnStandaloneTest
         implements LockCases,

@@ -23,7 +23,6 @@ import org.redisson.config.ReadMode;
 /** Redisson with replicas: they run read-only scripts, and a replicated lock survives a failover. */
 @SuppressWarnings("try") // faults are scoped by try
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
-@Tag("once")
 @Tag("slow")
 class RedissonReplicasTest implements RedissonFixture {
     private EmbeddedCluster cluster;
@@ -48,7 +47,6 @@ class RedissonReplicasTest implements RedissonFixture {
     }
 
     @Test
-    @Tag("short")
     void shouldHoldALeasedLockThroughAFailover() {
         RLock lock = redisson.getLock("leased");
         lock.lock(10, TimeUnit.MINUTES);
@@ -64,6 +62,7 @@ class RedissonReplicasTest implements RedissonFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepRenewingALockAfterAFailover() {
         RLock lock = redisson.getLock("watched");
         long full = redisson.getConfig().getLockWatchdogTimeout();
@@ -80,6 +79,7 @@ class RedissonReplicasTest implements RedissonFixture {
     }
 
     @Test
+    @Tag("long")
     void shouldRunAReadOnlyScriptOnAReplica() {
         RBitSet bits = redisson.getBitSet("bits");
         bits.set(3);

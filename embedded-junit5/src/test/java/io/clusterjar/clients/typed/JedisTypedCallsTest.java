@@ -61,7 +61,6 @@ import redis.clients.jedis.params.ZRangeParams;
 import redis.clients.jedis.util.CompareCondition;
 
 /** Calls all of Jedis' typed data commands, in their string and binary forms. */
-@Tag("once")
 @Tag("slow")
 class JedisTypedCallsTest extends TypedCalls {
     private static final int MAX_ATTEMPTS = 3;

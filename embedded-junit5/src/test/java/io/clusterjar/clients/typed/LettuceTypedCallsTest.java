@@ -65,7 +65,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
 /** Calls all of Lettuce's typed data commands. */
-@Tag("once")
 @Tag("slow")
 class LettuceTypedCallsTest extends TypedCalls {
     @Override

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,7 +84,6 @@ abstract class TypedCalls {
 
     @ParameterizedTest
     @CsvSource({"false,2", "false,3", "true,2", "true,3"})
-    @Tag("short")
     void shouldSucceedWithEveryMethod(boolean clustered, int protocol) {
         CallTable table = CallTable.read(table());
         List<String> mismatches = new ArrayList<>();

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that the rules of {@link BillingTest} find each bug, and that its fix removes the failure. */
-@Tag("once")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BugSearchTest {
     private static final int MAX_SEEDS = 200;
@@ -28,7 +27,7 @@ class BugSearchTest {
     /** Its copies share their class loaders, so only the first run loads Spring. */
     private final ApplicationWorkload billing = ApplicationWorkload.of(BillingApplication.class);
 
-    @Tag("heavy")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             DOUBLE_CHARGE   | @2s+5s partition all clients oneWay=true
@@ -44,13 +43,12 @@ class BugSearchTest {
     }
 
     @Tag("slow")
-    @Tag("short")
     @Test
     void shouldFindShrinkAndReplayTheDoubleChargeWhenTheFaultsAreRandom() {
         findShrinkAndReplay(Bug.DOUBLE_CHARGE);
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DOUBLE_CHARGE")
     void shouldFindShrinkAndReplayTheOtherBugsWhenTheFaultsAreRandom(Bug bug) {

@@ -88,7 +88,6 @@ class LettuceTest {
         }
     }
 
-    @Tag("heavy")
     @Test
     void shouldSpendExactlyFourMinutesOnFourAttemptsWhenPartitioned() {
         Simulation simulation = simulate(Retrying.class, Duration.ofSeconds(245));

@@ -29,7 +29,6 @@ class RedissonTest {
         Deployments.assertRecovers(type, COUNTER);
     }
 
-    @Tag("heavy")
     @Test
     void shouldConnectToAnnouncedHostNames() {
         Deployments.assertUsesHostNames(COUNTER);

@@ -28,7 +28,6 @@ class DeterminismTest {
     private static final List<Long> SEEDS = List.of(1L, 2L);
 
     /** The hashes are recorded in the opposite order, so each seed meets both cold and warm classes. */
-    @Tag("heavy")
     @ParameterizedTest
     @EnumSource
     void shouldRepeatTheRecordedTraces(Stack stack) throws Exception {

@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * pass without the bug.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("once")
 @Tag("slow")
 class InjectedBugsTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
@@ -127,6 +126,7 @@ class InjectedBugsTest {
 
     @ParameterizedTest
     @EnumSource(value = InjectedBug.class, names = "SENTINEL_.*", mode = EnumSource.Mode.MATCH_NONE)
+    @Tag("long")
     void shouldDetectAnInjectedBug(InjectedBug bug) {
         Scenario scenario = scenario(bug);
 
@@ -141,6 +141,7 @@ class InjectedBugsTest {
 
     /** The remaining invariants are violated in {@code InvariantDetectionTest} and in the next test. */
     @Test
+    @Tag("long")
     void shouldHaveABugForEveryInvariantNotTestedDirectly() {
         List<String> caught = Arrays.stream(InjectedBug.values())
                 .filter(bug -> !bug.name().startsWith("SENTINEL_"))
@@ -155,7 +156,6 @@ class InjectedBugsTest {
 
     /** A run ends at its first violation, so this invariant is checked on its own. */
     @Test
-    @Tag("short")
     void shouldFindTwoWinnersOfAnEpochWhenVotersVoteTwice() {
         Scenario scenario = scenario(InjectedBug.VOTES_TWICE);
 
@@ -171,6 +171,7 @@ class InjectedBugsTest {
 
     @ParameterizedTest
     @EnumSource(value = InjectedBug.class, names = "SENTINEL_.*", mode = EnumSource.Mode.MATCH_NONE)
+    @Tag("long")
     void shouldPassTheSameSeedsWithoutTheBug(InjectedBug bug) {
         Scenario scenario = scenario(bug);
 
@@ -179,6 +180,7 @@ class InjectedBugsTest {
 
     @ParameterizedTest
     @EnumSource(value = InjectedBug.class, names = "SENTINEL_.*", mode = EnumSource.Mode.MATCH_NONE)
+    @Tag("long")
     void shouldShrinkAFailureToFewFaults(InjectedBug bug) {
         Scenario scenario = scenario(bug);
         Simulation simulation = scenario.simulation(bug);

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * of seeds. {@code -Dclusterjar.test.sentinel.seeds=10000} runs more seeds.
  */
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
-@Tag("once")
 @Tag("slow")
 class InjectedSentinelBugsTest {
     private static final int MAX_FAULTS_AFTER_SHRINKING = 4;
@@ -61,6 +60,7 @@ class InjectedSentinelBugsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
+    @Tag("long")
     void shouldHoldInvariantsUnderRandomFaults(int sentinels) {
         SimulationResult result = simulation(
                         EmbeddedSentinel.builder(),
@@ -84,6 +84,7 @@ class InjectedSentinelBugsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
+    @Tag("long")
     void shouldHoldInvariantsWithCompetingLeaders(int sentinels) {
         SimulationResult result = simulation(EmbeddedSentinel.builder(), sentinels, RIVALS)
                 .seedRange(1, 20)
@@ -109,7 +110,6 @@ class InjectedSentinelBugsTest {
 
     @ParameterizedTest
     @EnumSource(value = InjectedBug.class, names = "SENTINEL_.*", mode = EnumSource.Mode.MATCH_ALL)
-    @Tag("short")
     void shouldDetectAndShrinkAnInjectedBug(InjectedBug bug) {
         Scenario scenario = scenario(bug);
         Simulation simulation = simulation(TestHooks.injectBug(EmbeddedSentinel.builder(), bug), 3, scenario.faults());

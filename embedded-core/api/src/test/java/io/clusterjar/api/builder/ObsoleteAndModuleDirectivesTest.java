@@ -11,12 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that were written for another version, or for a server with modules. */
-@Tag("once")
 class ObsoleteAndModuleDirectivesTest {
     @TempDir
     Path directory;

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real servers must not crash because of their generated files, and a crash must show its cause. */
-@Tag("once")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class ProcessCrashTest {
     private static <T> T startWith(RealServer server, Supplier<T> start) {
@@ -37,7 +36,7 @@ class ProcessCrashTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(RealServer.class)
     void shouldKnowItsShardsWhenAClusterStartsFromGeneratedFiles(RealServer server) {

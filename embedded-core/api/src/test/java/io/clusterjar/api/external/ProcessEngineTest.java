@@ -28,11 +28,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the {@code PROCESS} engine, which applies the same test API to redis-server processes. */
-@Tag("once")
 class ProcessEngineTest {
     private static EmbeddedCluster cluster;
 

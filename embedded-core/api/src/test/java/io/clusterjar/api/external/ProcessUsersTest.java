@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A deployment controls its {@code redis-server} processes even if the application disables the default user. */
-@Tag("once")
 @Tag("slow")
 class ProcessUsersTest {
     private static final String REPLICATION_USER = "copier on >one +psync +replconf +ping";
@@ -55,12 +54,12 @@ class ProcessUsersTest {
     }
 
     @Test
-    @Tag("short")
     void shouldControlServersWhenTheDefaultUserIsOff() {
         assertControlled(processes().config("user", "default off").config("user", REPLICATION_USER));
     }
 
     @Test
+    @Tag("long")
     void shouldControlServersWhenAnAclFileTurnsTheDefaultUserOff() throws IOException {
         String users = "user default off\nuser " + REPLICATION_USER;
         // The aclfile name is relative to the working directory.
@@ -78,6 +77,7 @@ class ProcessUsersTest {
 
     @ParameterizedTest
     @CsvSource({"copier on >other +@all, WRONGPASS", "copier on >one +ping, NOPERM"})
+    @Tag("long")
     void shouldNameTheReplyWhenMastersRejectReplicas(String user, String reply) {
         assertThatThrownBy(processes().config("user", user)::start)
                 .isInstanceOf(StartFailedException.class)

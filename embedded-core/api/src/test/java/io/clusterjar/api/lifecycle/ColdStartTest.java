@@ -12,11 +12,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks in a new JVM that TLS is loaded only on demand and needs no JVM flags. */
-@Tag("heavy")
 class ColdStartTest {
     /** Starts a cluster, pings it over TCP and exits. */
     static final class Program {

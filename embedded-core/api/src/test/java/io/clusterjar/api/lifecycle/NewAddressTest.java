@@ -19,7 +19,6 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Verifies {@code restartAtNewAddress} in each topology. */
-@Tag("once")
 class NewAddressTest {
     private static EmbeddedCluster cluster() {
         return EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1);

@@ -18,7 +18,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests atomic slot migration in both dialects, with faults at each step. */
 @SuppressWarnings("try") // faults are active for the length of a block
-@Tag("once")
 class AtomicMigrationTest {
     private static final String KEY = "{b}0";
     private static final int SLOT = 3300;

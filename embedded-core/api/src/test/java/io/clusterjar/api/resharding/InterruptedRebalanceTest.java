@@ -15,11 +15,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests failures in the middle of a window of slots that {@code rebalance()} migrates at once. */
-@Tag("once")
 class InterruptedRebalanceTest {
     /** Hash tags of ten slots in the first window, in slot order. */
     private static final List<String> TAGS =

@@ -11,11 +11,9 @@ import io.clusterjar.SlotRange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code rebalance()} in real time, where several slots migrate at once. */
-@Tag("once")
 class PipelinedRebalanceTest {
     /** Includes a slot with more keys than one MIGRATE command takes. The tag belongs to slot 866. */
     private static final List<String> KEYS = IntStream.range(0, 1250)

@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +38,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 
 /** Verifies that clients, request faults and journals observe the same whether idle time is skipped or played. */
-@Tag("once")
 class ClientSkippingTest {
     @ParameterizedTest
     @CsvSource({"twemproxy, GET key", "predixy, GET key", "predixy, BLPOP key 0"})

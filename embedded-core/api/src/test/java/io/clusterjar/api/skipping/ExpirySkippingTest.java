@@ -10,14 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** Verifies the expiry of more keys than one sample holds while idle time is skipped. */
-@Tag("once")
 class ExpirySkippingTest {
     private static final int KEYS = 3000;
     /** A prime, which scatters the deadlines over the keys. */

@@ -14,10 +14,8 @@ import io.clusterjar.RedisErrorException;
 import io.clusterjar.Twemproxy;
 import io.clusterjar.access.Handles;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("once")
 class ProxySkippingTest {
     @Test
     void shouldSkipWhenPredixyKeepsProbingADeadServer() {

@@ -16,11 +16,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the ages that a sentinel reports, and the deadlines that it keeps, across skipped time. */
-@Tag("once")
 class SentinelSkippingTest {
     private static final String NAME = "cache";
     private static final Duration MONTH = Duration.ofDays(30);

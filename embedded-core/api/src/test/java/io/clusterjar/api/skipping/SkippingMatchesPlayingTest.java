@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * can observe. {@code -Dclusterjar.test.seeds=2000} runs more seeds, and {@code -Dclusterjar.test.firstSeed} sets the
  * first one.
  */
-@Tag("once")
 class SkippingMatchesPlayingTest {
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.firstSeed", 1);
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 4);

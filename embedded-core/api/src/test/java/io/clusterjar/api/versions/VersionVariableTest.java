@@ -8,11 +8,9 @@ import io.clusterjar.testing.OtherJvm;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Selects the version with {@code CLUSTERJAR_VERSION}, which needs a child JVM. */
-@Tag("once")
 class VersionVariableTest {
     /** Prints the version that starts by default, then the default after the system property has been set. */
     static final class Child {

@@ -22,14 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A parameter that TLS, the password or the topology also sets takes effect, is refused or is listed as overridden. */
-@Tag("once")
 class ExplicitParametersTest {
     /** Parameters that are set when a server starts, so that its initial configuration does not show them. */
     private static final List<ConfigKey> SET_AT_START =

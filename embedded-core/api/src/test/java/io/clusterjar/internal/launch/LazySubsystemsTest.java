@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the first failover test of a JVM does not pay for the subsystems that it does not use. */
-@Tag("once")
 class LazySubsystemsTest {
     private static final String ENGINE = "io.clusterjar.engine.";
 

@@ -19,14 +19,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the list of preloaded classes with the classes that a new JVM verifies. {@code -Dclusterjar.test.write=true}
  * regenerates the list.
  */
-@Tag("once")
 class StartupClassesTest {
     /** A few differences cost little time, so most changes of the code need no new list. */
     private static final int MAX_DIFFERENCES = 40;

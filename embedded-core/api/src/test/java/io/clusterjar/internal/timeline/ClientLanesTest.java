@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.internal.timeline.ClientLanes.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client lanes, lost writes and banner of the page of a failed test. */
-@Tag("once")
 class ClientLanesTest {
     private static final String MARKUP = "</script></title><img id=x>";
     private static final long SECOND_NS = 1_000_000_000;

@@ -11,14 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the HTML timeline in a headless browser. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("once")
 class HtmlTimelineTest {
     private static String page = "";
 

@@ -10,13 +10,11 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("once")
 class InstanceLaneTest {
     @Test
     void shouldDrawTheStatesAndFaultsOfEachInstance(@TempDir Path directory) throws IOException, InterruptedException {

@@ -19,10 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("once")
 class SimulatedClientTest {
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7);

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("once")
 @Tag("slow")
 @SuppressWarnings("deprecation") // a mix still generates the released records
 class FaultMixTest {
@@ -21,6 +20,7 @@ class FaultMixTest {
 
     @ParameterizedTest
     @CsvSource({"3,1", "5,2"})
+    @Tag("long")
     void shouldKeepTheRateOfEveryFaultKindInALongRun(int masters, int replicas) {
         Topology topology = new Topology(masters, replicas, 15_000);
         Duration hours = Duration.ofHours(3);
@@ -43,7 +43,6 @@ class FaultMixTest {
     }
 
     @Test
-    @Tag("short")
     void shouldGenerateFaultsByWeight() {
         FaultMix mix = FaultMix.of(FaultMix.Kind.CRASH, FaultMix.Kind.LOSSY).weight(FaultMix.Kind.LOSSY, 3);
         int crashes = 0;
@@ -64,6 +63,7 @@ class FaultMixTest {
     }
 
     @Test
+    @Tag("long")
     void shouldGenerateEveryKindAndOmitOnlyTheLaterKindsFromTheStandardMix() {
         for (FaultMix.Kind kind : FaultMix.Kind.values()) {
             if (kind.compareTo(FaultMix.Kind.APP_PAUSE) >= 0) { // InstanceFaultsTest generates these
@@ -79,6 +79,7 @@ class FaultMixTest {
 
     @ParameterizedTest
     @CsvSource({"standard", "standard perMinute=12.0", "standard perMinute=0.5 slow=20 crash=0"})
+    @Tag("long")
     void shouldRoundTripThroughText(String text) {
         assertThat(FaultMix.parse(text)).hasToString(text).isEqualTo(FaultSource.parse(text));
         assertThat(FaultMix.parse(text).plan(1, SIX, TEN_MINUTES))
@@ -94,6 +95,7 @@ class FaultMixTest {
             standard perMinute=-1 | faults=-1.0 must be 0 or more
             other               | must start with standard
             """)
+    @Tag("long")
     void shouldRejectInvalidText(String text, String message) {
         assertThatThrownBy(() -> FaultMix.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)

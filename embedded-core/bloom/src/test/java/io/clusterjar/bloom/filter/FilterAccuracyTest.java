@@ -9,13 +9,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Measures the false-positive rates with seeded items, and requires that no added item is ever missed. */
-@Tag("heavy")
 class FilterAccuracyTest {
     private static final int PROBES = 200_000;
 

@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -212,7 +211,6 @@ class FilterCommandsTest {
         assertThat(call("CF.MEXISTS k " + items(0, 502))).isEqualTo(TOO_MUCH_WORK);
     }
 
-    @Tag("heavy")
     @Test
     void shouldCopyAFilterThatNeedsSeveralChunks() {
         call("CF.RESERVE k 20000000");

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
-@Tag("once")
 class SimulateCommandTest {
     private static final Pattern SHELL_WORD = Pattern.compile("['\"]([^'\"]*)['\"]|(\\S+)");
     private static final String SPLIT_BRAIN = "--node-timeout 1s --duration 5s --faults '@500+4000 cut node-1 rest'";

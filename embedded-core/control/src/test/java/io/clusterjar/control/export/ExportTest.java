@@ -20,8 +20,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class ExportTest {
     private static final String AWKWARD = "\"\\\n*/ \\u000a é \u2028 .latency( %s $1";
 

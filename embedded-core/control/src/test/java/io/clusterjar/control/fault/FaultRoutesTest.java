@@ -20,14 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("once")
 class FaultRoutesTest {
     /** A key of node-1. */
     private static final String KEY = "b";

@@ -36,8 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles the Java of every kind of action, and checks that each one changes a second deployment in the same way. */
-@Tag("heavy")
-@Tag("once")
+@Tag("slow")
 class ActionReplayTest {
     private static final String FAULTS = """
             {'kind':'partition','a':['node-1'],'b':['node-2']}

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
  * Replays corrupted copies of recorded cluster bus packets. The node must not throw, and its {@code nodes.conf} must
  * stay parsable. {@code -Dclusterjar.test.bus.packets=N} sets the number of packets.
  */
-@Tag("once")
 class BusFuzzTest {
     private static final int PACKETS = Integer.getInteger("clusterjar.test.bus.packets", 30_000);
     /** Offsets of header fields. Corruption is biased towards them. */
@@ -68,7 +67,7 @@ class BusFuzzTest {
         return bytes;
     }
 
-    @Tag("heavy")
+    @Tag("slow")
     @Test
     void shouldSurviveCorruptPackets() {
         recordPackets();

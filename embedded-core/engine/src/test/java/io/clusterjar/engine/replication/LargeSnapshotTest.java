@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * Writes, transfers and reads a snapshot that exceeds the maximum array size. To save memory, all keys and the fake
  * file share one value array.
  */
-@Tag("once")
 @Tag("slow")
 class LargeSnapshotTest {
     private static final int VALUE_BYTES = 1 << 26;
@@ -155,7 +154,6 @@ class LargeSnapshotTest {
     }
 
     @Test
-    @Tag("short")
     void shouldTransferASnapshotLargerThanAnArray() {
         SingleFileDisk file = writeSnapshot();
 

@@ -9,10 +9,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("once")
 @Tag("slow")
 class LongStringTest {
     @Test
+    @Tag("long")
     void shouldAgreeWithAnArrayWhenChangedAtRandom() {
         for (int seed = 0; seed < 20; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
@@ -45,7 +45,6 @@ class LongStringTest {
     }
 
     @Test
-    @Tag("short")
     void shouldComputeDigestWithoutCopying() {
         Database db = new Keyspace(1, 1, false).db(0);
         KeyEntry flat = db.put(Bytes.latin1("plain"), StringValue.text(new byte[1 << 22]), false);
@@ -57,6 +56,7 @@ class LongStringTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotAllocateUnwrittenChunks() {
         StringValue string = StringValue.zeros(1);
         long growthBytes = StringValue.bytesNeededToGrow(string, 1 << 29, 1);

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(EmbeddedRedisParameter.class)
 @BesideRedis("--enable-debug-command yes")
-@Tag("once")
 class StatisticsLikeRedisTest {
     private final RealRedis redis;
     private final EmbeddedRedis embedded;

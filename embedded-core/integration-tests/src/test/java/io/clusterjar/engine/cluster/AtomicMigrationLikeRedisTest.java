@@ -21,14 +21,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares atomic slot migration and {@code HOTKEYS SLOTS} with the real servers, in clusters of two masters. */
-@Tag("once")
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AtomicMigrationLikeRedisTest {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.testing.RespText;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
  * without waiting, and {@code ?} reads the pending reply. ID0 and PORT0 are the ID and port of node 0. Key {@code b} is
  * in slot 3300 on node 0, {@code c} in 7365 on node 1, and {@code foo} in 12182 on node 2.
  */
-@Tag("once")
 class ClusterErrorRepliesTest {
     private static final String REDIRECTS = """
             0a SET b 1 => +OK

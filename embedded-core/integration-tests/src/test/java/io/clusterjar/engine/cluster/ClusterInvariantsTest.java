@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks that a cluster without injected bugs holds every invariant under random faults. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("once")
 @Tag("slow")
 class ClusterInvariantsTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
@@ -43,7 +42,6 @@ class ClusterInvariantsTest {
     }
 
     @Test
-    @Tag("short")
     void shouldHoldInvariantsWithSixNodes() {
         simulation(3, 1, 20)
                 .probes(
@@ -56,6 +54,7 @@ class ClusterInvariantsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldHoldInvariantsWithFifteenNodes() {
         simulation(5, 2, 20).seedRange(1, 4).run().assertPassed();
     }
@@ -72,6 +71,7 @@ class ClusterInvariantsTest {
      * </ul>
      */
     @Test
+    @Tag("long")
     void shouldHoldInvariantsAtAHighFaultRate() {
         simulation(3, 1, 60).seedRange(1, 10).run().assertPassed();
     }

@@ -71,7 +71,7 @@ class ClusterScenariosLikeRedisTest {
     }
 
     @TestFactory
-    @Tag("once")
+    @Tag("long")
     List<DynamicTest> shouldSettleAsTheRealServerWhenVersionsDiffer() {
         List<DynamicTest> tests = new ArrayList<>();
         for (VersionScenario scenario : VersionScenario.values()) {

@@ -10,7 +10,6 @@ import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.testing.RealServer;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ClusterVersionsTest {
     private static final String OK = "+OK\r\n";
 
-    @Tag("heavy")
     @ParameterizedTest
     @EnumSource
     void shouldSettleByVersionWhenAScenarioRuns(VersionScenario scenario) {

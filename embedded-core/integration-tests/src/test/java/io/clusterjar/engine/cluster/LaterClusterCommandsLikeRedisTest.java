@@ -12,12 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Compares the cluster commands of each later version with the real server, on a master that owns all slots. */
-@Tag("once")
 @Timeout(60)
 class LaterClusterCommandsLikeRedisTest {
     private static final List<RealServer> SERVERS =

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Forms one cluster from three nodes in each of two JVMs, and checks that it survives the loss of one JVM. */
-@Tag("once")
 @Tag("slow")
 class TwoJvmsTest {
     /** The other two nodes become replicas. */
@@ -67,7 +66,6 @@ class TwoJvmsTest {
     }
 
     @Test
-    @Tag("short")
     void shouldTakeOverWhenTheOtherJvmIsKilled() throws Exception {
         Process other = OtherJvm.start(
                 System.getProperty("java.home"),

@@ -15,7 +15,6 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares with redis-server which blocked clients are served, and in which order. */
 @ExtendWith(EmbeddedRedisParameter.class)
 @BesideRedis
-@Tag("once")
 class BlockedClientsLikeRedisTest {
     /** Runs any command. {@code \x23} escapes {@code #}, which {@link ClientScript} reads as a client ID. */
     private static final String LIBRARY = "FUNCTION LOAD REPLACE \"\\x23!lua name=any\\n"

@@ -19,13 +19,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests saving and loading of data sets that need several event-loop iterations. */
-@Tag("once")
 class IncrementalSaveLoadTest {
     private static final int KEYS = 20_000;
 

@@ -17,7 +17,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Timeout;
  */
 @BesideRedis
 @Timeout(value = 1, unit = TimeUnit.HOURS)
-@Tag("once")
 class AclFuzzTest {
     private static final long CHANGES = Long.getLong("clusterjar.test.fuzz.rules", 0);
     private static final long DEFAULT_CHANGES = 20_000;

@@ -47,7 +47,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +60,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * ms), and {@code -Dclusterjar.test.fuzz.seed} the first seed.
  */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("once")
 class DecodersFuzzTest {
     private static final long INPUTS = Long.getLong("clusterjar.test.inputs", 0);
     private static final long SEED = Long.getLong("clusterjar.test.fuzz.seed", 20_260_101);

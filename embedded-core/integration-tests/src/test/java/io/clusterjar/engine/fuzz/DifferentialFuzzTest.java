@@ -11,7 +11,6 @@ import io.clusterjar.testing.RealServer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
             RealServer.VALKEY_9_1
         })
 @Timeout(value = 1, unit = TimeUnit.DAYS)
-@Tag("once")
 class DifferentialFuzzTest {
     private static final long REQUESTS = Long.getLong("clusterjar.test.fuzz", 0);
     private static final long DEFAULT_REQUESTS = 40_000;

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares vector sets with those of Redis 8.8. It takes the request count and seed of {@link DifferentialFuzzTest}. */
 @BesideRedis(value = DifferentialRunner.OPTIONS, servers = RealServer.REDIS_8_8)
-@Tag("once")
 class VectorSetFuzzTest {
     private static final long REQUESTS = Long.getLong("clusterjar.test.fuzz", 3_000);
     private static final long SEED = Long.getLong("clusterjar.test.fuzz.seed", 20_260_101);
@@ -61,7 +60,7 @@ class VectorSetFuzzTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"Q8, 1", "NOQUANT, 30", "BIN, 30"})
     void shouldBuildAGraphThatRedisCanSearchAndChange(String quantization, int clusters) {

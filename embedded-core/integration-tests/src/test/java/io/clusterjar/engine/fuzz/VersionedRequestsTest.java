@@ -11,14 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the replies, events and propagation of version-dependent requests that a short fuzz run may not generate. */
 @BesideRedis(
         value = DifferentialRunner.OPTIONS,
         servers = {RealServer.REDIS_7_4, RealServer.REDIS_8_8, RealServer.VALKEY_8_1, RealServer.VALKEY_9_1})
-@Tag("once")
 class VersionedRequestsTest {
     private static final String REQUESTS = """
             SET a 1 ; RPUSH l 1 ; RENAME l a ; SET b 1 ; COPY b a REPLACE ; RENAME b a

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares what channels, watched keys and tracking add to {@code used_memory} with the real servers. */
 @Tag("slow")
-@Tag("once")
 @ExtendWith(EmbeddedRedisParameter.class)
 @BesideRedis(
         value = "--latency-tracking no --slowlog-log-slower-than -1",
@@ -36,7 +35,6 @@ class ClientStateMemoryLikeRedisTest {
         "CLIENT TRACKING on, GET, 100, 10000",
         "PING, CLIENT TRACKING on BCAST PREFIX, 100, 10000"
     })
-    @Tag("short")
     void shouldGrowAsInRedisWhenTwoClientsUseTheSameNames(
             String first, String command, int count, int nameBytes, RealRedis redis, EmbeddedRedis embedded)
             throws IOException {

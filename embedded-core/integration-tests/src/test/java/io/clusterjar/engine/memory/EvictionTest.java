@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests key eviction under {@code maxmemory} and client eviction under {@code maxmemory-clients}. */
-@Tag("once")
 @Tag("slow")
 class EvictionTest {
     private static final int LIMIT_BYTES = 4_000_000;
@@ -60,6 +59,7 @@ class EvictionTest {
                 "volatile-random",
                 "volatile-ttl"
             })
+    @Tag("long")
     void shouldStayWithinTheLimitWhateverIsWritten(String policy) {
         SplittableRandom random = new SplittableRandom(7);
         try (EmbeddedRedis redis = start(policy)) {
@@ -94,6 +94,7 @@ class EvictionTest {
     }
 
     @Test
+    @Tag("long")
     void shouldStayWithinTheLimitWhenValuesOfEveryTypeGrow() {
         SplittableRandom random = new SplittableRandom(7);
         try (EmbeddedRedis redis = start("allkeys-lru");
@@ -110,6 +111,7 @@ class EvictionTest {
 
     @ParameterizedTest
     @CsvSource({"allkeys-lru, 0.85", "allkeys-lfu, 0.85", "allkeys-random, 0.3"})
+    @Tag("long")
     void shouldKeepHotKeys(String policy, double least) {
         try (EmbeddedRedis redis = start(policy)) {
             ClusterNode node = redis.node(0);
@@ -138,6 +140,7 @@ class EvictionTest {
     }
 
     @Test
+    @Tag("long")
     void shouldEvictTheShortestTtlFirst() {
         try (EmbeddedRedis redis = start("volatile-ttl")) {
             ClusterNode node = redis.node(0);
@@ -153,6 +156,7 @@ class EvictionTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRejectWritesWhenNoKeyIsEvictable() {
         try (EmbeddedRedis redis = start("volatile-lru")) {
             ClusterNode node = redis.node(0);
@@ -170,7 +174,6 @@ class EvictionTest {
     }
 
     @Test
-    @Tag("short")
     void shouldPropagateEvictionsToReplicas() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .replicas(1)
@@ -190,6 +193,7 @@ class EvictionTest {
 
     /** A script's writes are replicated when it ends, so none of its keys may be evicted earlier. */
     @Test
+    @Tag("long")
     void shouldNotEvictWhileAScriptRuns() throws IOException {
         String script = "for i = 1, 8000 do redis.call('SET', 'key:' .. i, string.rep('x', 1000)) end "
                 + "for i = 1, 3e7 do end return redis.call('DBSIZE')";
@@ -215,6 +219,7 @@ class EvictionTest {
     }
 
     @Test
+    @Tag("long")
     void shouldEvictTheLargestClient() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .config("maxmemory-clients", "2mb")

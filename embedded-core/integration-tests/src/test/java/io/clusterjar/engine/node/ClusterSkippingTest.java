@@ -9,13 +9,11 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies failure detection and the timestamps of the cluster bus, whether or not idle time is skipped. */
-@Tag("once")
 class ClusterSkippingTest {
     private static final long NODE_TIMEOUT_MS = 15_000;
     private static final int PONG_COLUMN = 5;

@@ -12,13 +12,11 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares a node that is held in {@code LOADING} with a {@code redis-server} under {@code key-load-delay}. */
-@Tag("once")
 class HeldLoadingLikeRedisTest {
     /** At 10 ms per key, {@code redis-server} is still loading after the last request. */
     private static final int KEYS = 3000;

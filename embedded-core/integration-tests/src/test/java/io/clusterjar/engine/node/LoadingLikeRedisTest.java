@@ -27,12 +27,10 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the replies of an embedded node and {@code redis-server} while they load the same files. */
-@Tag("once")
 class LoadingLikeRedisTest {
     /** At 10 ms per key, {@code redis-server} is still loading after the last request. */
     private static final int KEYS = 1000;

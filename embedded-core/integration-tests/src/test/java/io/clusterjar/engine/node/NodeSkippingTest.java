@@ -21,14 +21,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that a node meets its deadlines within one long clock advance, whether or not idle time is skipped. */
-@Tag("once")
 class NodeSkippingTest {
     private static EmbeddedRedisBuilder builder(boolean skips) {
         return EmbeddedRedis.builder().skipIdleTime(skips);

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code appendfsync} policy guarantees. {@code -Dclusterjar.test.rounds=1000} runs more rounds.
  */
 @Timeout(value = 5, unit = TimeUnit.HOURS)
-@Tag("once")
 @Tag("slow")
 class AofCrashTest {
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 20);
@@ -74,7 +73,6 @@ class AofCrashTest {
     }
 
     @Test
-    @Tag("short")
     void shouldKeepGuaranteedWritesWhenTheJvmIsKilled() throws Exception {
         long[] next = new long[POLICIES.size()];
         for (int round = 0; round < ROUNDS; round++) {

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** RDB files with records that embedded nodes never write. */
-@Tag("once")
 class UnusualRdbTest {
     private static final String KEY = "00 016b 0176";
     private static final String END = "ff 0000000000000000";
@@ -77,8 +76,7 @@ class UnusualRdbTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
-    @Tag("comparison")
+    @Tag("long")
     @EnumSource(ServerVersion.class)
     void shouldLoadWhatTheRealServerLoads(ServerVersion version) throws IOException {
         for (Content content : Content.values()) {

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change of version fails exactly where it fails between the real servers, and loses nothing. */
-@Tag("once")
 class VersionChangeTest {
     @RegisterExtension
     final LoggedWarnings warnings = new LoggedWarnings();
@@ -38,8 +37,7 @@ class VersionChangeTest {
     Path directory;
 
     @ParameterizedTest
-    @Tag("slow")
-    @Tag("comparison")
+    @Tag("long")
     @EnumSource(ServerVersion.class)
     void shouldReadTheFilesThatTheRealServerReads(ServerVersion writer) throws IOException {
         for (boolean aof : new boolean[] {false, true}) {
@@ -81,8 +79,7 @@ class VersionChangeTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
-    @Tag("comparison")
+    @Tag("long")
     @EnumSource(ServerVersion.class)
     void shouldUpgradeWhenTheRealReplicaSynchronises(ServerVersion from) {
         try (RealRedis master = RealRedis.start(real(from), "--repl-diskless-sync-delay", "0");

@@ -17,12 +17,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Fails over in both directions within a cluster of an embedded node and the server that it emulates. */
-@Tag("once")
-@Tag("comparison")
 class VersionFailoverTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -21,11 +21,9 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares logs, counters, protocol errors and other details that differ between versions with each real server. */
-@Tag("once")
 @BesideRedis(
         servers = {
             RealServer.REDIS_7_2,

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tries the parameters of all versions, including hidden and retired ones, on each version and on its server. */
-@Tag("once")
 @BesideRedis(
         servers = {
             RealServer.REDIS_7_2,
@@ -131,7 +130,7 @@ class ParametersLikeRedisTest {
 
     /** Only the executable reveals the hidden parameters. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "finds the executable through /proc")
     void shouldKnowEveryParameterThatTheExecutableNames(RealRedis redis) throws IOException {
         try (RespClient real = redis.connect()) {
@@ -162,7 +161,7 @@ class ParametersLikeRedisTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldAcceptTheSameDirectivesInFiles(RealRedis redis) throws IOException {
         List<String> accepted = new ArrayList<>();
         List<String> candidates = new ArrayList<>();

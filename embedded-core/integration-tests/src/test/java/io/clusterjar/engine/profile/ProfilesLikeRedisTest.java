@@ -19,11 +19,9 @@ import java.util.function.UnaryOperator;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the identity, metadata, parameters and administrative commands of each profile with its server. */
-@Tag("once")
 @BesideRedis(servers = {RealServer.REDIS_7_4, RealServer.REDIS_8_8, RealServer.VALKEY_8_1, RealServer.VALKEY_9_1})
 class ProfilesLikeRedisTest {
     private RealRedis redis;

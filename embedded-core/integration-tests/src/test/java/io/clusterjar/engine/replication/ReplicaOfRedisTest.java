@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.testing.RealRedis;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("once")
 class ReplicaOfRedisTest {
     private static final String[] OPTIONS = {
         "--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0", "--repl-ping-replica-period", "3600"

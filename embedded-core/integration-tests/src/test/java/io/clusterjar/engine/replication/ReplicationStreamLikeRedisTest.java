@@ -9,7 +9,6 @@ import io.clusterjar.testing.EmbeddedRedisParameter;
 import io.clusterjar.testing.RealRedis;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares the replication stream with redis-server: its exact bytes, and its order relative to client replies. */
 @ExtendWith(EmbeddedRedisParameter.class)
 @BesideRedis(ReplicationStreamLikeRedisTest.OPTIONS)
-@Tag("once")
 class ReplicationStreamLikeRedisTest {
     static final String OPTIONS = "--repl-ping-replica-period 3600 --repl-diskless-sync no --enable-debug-command yes "
             // Valkey has different defaults.

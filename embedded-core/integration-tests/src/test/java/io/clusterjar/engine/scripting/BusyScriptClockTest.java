@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts and functions while a test advances, speeds up or freezes the clock. */
 @SuppressWarnings("try") // some connections only keep their script running
-@Tag("once")
 class BusyScriptClockTest {
     private static final String THRESHOLD = "busy-reply-threshold";
     private static final String ENDLESS = "while true do end";
@@ -57,7 +56,7 @@ class BusyScriptClockTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {ENDLESS, ENDLESS_WITH_CALLS})
     void shouldFailOverBySentinelWhenFastForwardPassesAnUnkillableScript(String loop) throws IOException {
@@ -74,7 +73,7 @@ class BusyScriptClockTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void shouldAnswerBusyWhenTheSpeedIsRaisedDuringAFunction() throws IOException {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().start()) {
@@ -93,7 +92,7 @@ class BusyScriptClockTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void shouldStayBusyWhenHoursPassOnAStandaloneNode() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
@@ -108,7 +107,6 @@ class BusyScriptClockTest {
 
     @Tag("slow")
     @Test
-    @Tag("short")
     void shouldBecomeBusyWhenTheClockIsFrozen() throws IOException {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().config(THRESHOLD, "1").start()) {
@@ -211,7 +209,7 @@ class BusyScriptClockTest {
         }
     }
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void shouldEndAScriptThatWaitsByTimeWhenVirtualTimePasses() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
@@ -224,7 +222,7 @@ class BusyScriptClockTest {
     }
 
     /** Redis is silent on the cluster bus until a script is busy, and answers pings from then on. */
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {1_000, 30_000})
     void shouldFailOverInAClusterOnlyWhenTheThresholdExceedsTheNodeTimeout(int thresholdMs) {

@@ -15,12 +15,10 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares {@code BUSY} replies and the killing of long-running scripts with redis-server. */
 @BesideRedis("--busy-reply-threshold 50")
-@Tag("once")
 class LongScriptsLikeRedisTest {
     private static final String ENDLESS = "while true do end";
     private static final String ENDLESS_WITH_PCALL = "while true do pcall(function() while true do end end) end";

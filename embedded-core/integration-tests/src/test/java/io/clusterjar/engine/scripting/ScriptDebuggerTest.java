@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a debugging session affects other clients and replicas. */
-@Tag("once")
 class ScriptDebuggerTest {
     private static final String WRITES = """
             redis.call('set', KEYS[1], 'by the script')
@@ -142,7 +141,7 @@ class ScriptDebuggerTest {
         }
     }
 
-    @Tag("heavy")
+    @Tag("slow")
     @Test
     void shouldStopALoopThatDoesNotEnd() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()

@@ -15,14 +15,12 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Compares the globals, errors and script cache of each later profile with those of its server. */
 @BesideRedis(servers = {RealServer.REDIS_7_4, RealServer.REDIS_8_8, RealServer.VALKEY_8_1, RealServer.VALKEY_9_1})
 @ExtendWith(EmbeddedRedisParameter.class)
-@Tag("once")
 class ScriptVersionsLikeRedisTest {
     private static final String SCRIPTS = """
             local t = {} for k in pairs(_G) do t[#t + 1] = k end table.sort(t) return t

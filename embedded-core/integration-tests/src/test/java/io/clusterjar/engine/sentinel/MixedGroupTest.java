@@ -17,7 +17,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs two embedded sentinels and a real one as a group. They must vote for each other and publish the same events as
  * leader. {@code -Dclusterjar.test.sentinel.rounds=N} repeats the failovers.
  */
-@Tag("once")
 class MixedGroupTest {
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.sentinel.rounds", 1);
     private static final int EMBEDDED = 0;

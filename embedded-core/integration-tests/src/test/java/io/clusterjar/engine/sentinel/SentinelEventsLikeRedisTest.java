@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * {@code SLAVEOF}, and sentinels that change address. Each sentinel monitors its own fake servers, and all cases run
  * concurrently.
  */
-@Tag("once")
 class SentinelEventsLikeRedisTest {
     private static final String PERIODS =
             "info-period 100 publish-period 50 election-timeout 300 slave-reconf-timeout 300 tilt-trigger 100000";

@@ -12,12 +12,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares how the sentinels of each later version identify themselves in {@code HELLO} and {@code INFO}. */
-@Tag("once")
 class SentinelIdentityLikeRedisTest {
     private static final String IDENTITY = "(#|(redis|valkey)_(version|mode|release_stage)|server_(name|mode)).*";
 

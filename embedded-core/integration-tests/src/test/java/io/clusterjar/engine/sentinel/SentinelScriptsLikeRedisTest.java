@@ -22,14 +22,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the arguments and retries of notification and reconfiguration scripts with a real sentinel. */
-@Tag("once")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class SentinelScriptsLikeRedisTest {
     private static final long TIMEOUT_MS = 60_000;

@@ -16,14 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a node closes connections gracefully, like Redis: the client reads end-of-stream, not a reset. */
 @BesideRedis
-@Tag("once")
 class ClosingLikeRedisTest {
     private static final int READ_TIMEOUT_MS = 60_000;
 

@@ -15,13 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the certificate chain that a node presents with that of {@code redis-server}. */
-@Tag("once")
 class CredentialsLikeRedisTest {
     @ParameterizedTest
     @CsvSource({"false, 3", "true, 2"})

@@ -19,13 +19,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares TLS parameters and announced ports with redis-server, and tests interoperability over TLS. */
-@Tag("once")
 class TlsLikeRedisTest {
     private static KeyRing ring;
 

@@ -12,12 +12,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the exact results and error messages of random library calls with redis-server. */
 @BesideRedis
-@Tag("once")
 class LibrariesLikeRedisTest {
     private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 10_000);
     private static final int CASES_PER_SCRIPT = 500;

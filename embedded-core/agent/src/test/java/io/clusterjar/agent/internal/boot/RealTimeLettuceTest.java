@@ -19,10 +19,8 @@ import io.netty.buffer.ByteBufAllocator;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("heavy")
 class RealTimeLettuceTest {
     private static final Duration TIMEOUT = Duration.ofMillis(50);
 

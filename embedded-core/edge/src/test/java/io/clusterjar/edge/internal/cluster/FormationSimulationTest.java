@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs machines through random start orders, crashes, lost disks and partitions. {@code -Dclusterjar.test.seeds} sets
  * the number of seeds, and {@code -Dclusterjar.test.seed} the first.
  */
-@Tag("heavy")
 class FormationSimulationTest {
     /** Machines and replicas. */
     private static final int[][] SHAPES = {{3, 1}, {3, 1}, {3, 2}, {2, 1}, {4, 1}, {5, 2}, {3, 0}};

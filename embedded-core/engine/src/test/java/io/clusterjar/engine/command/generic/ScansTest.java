@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,7 +73,6 @@ class ScansTest {
         assertThat(seen).containsExactlyInAnyOrderElementsOf(names("stays", 200));
     }
 
-    @Tag("heavy")
     @ParameterizedTest
     @CsvSource({
         "SET %s v, DEL %s, SCAN",

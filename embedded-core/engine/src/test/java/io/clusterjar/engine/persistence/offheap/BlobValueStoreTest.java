@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a keyspace with off-heap values behaves like one on the heap. */
-@Tag("once")
 class BlobValueStoreTest {
     private final MemoryBlobStore blobs = new MemoryBlobStore();
     private final BlobValueStore offHeap =
@@ -206,7 +205,7 @@ class BlobValueStoreTest {
         assertThat(offloaded.prepareCheckpoint()).isFalse();
     }
 
-    @Tag("heavy")
+    @Tag("slow")
     @Test
     void shouldStoreValueThatNeedsNestedChunkIndexes() {
         byte[] text = text(140_000_000);

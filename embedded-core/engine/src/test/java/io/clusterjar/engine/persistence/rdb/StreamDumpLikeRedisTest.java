@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,7 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis(
         value = "--enable-debug-command yes",
         servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.VALKEY_8_1}) // 8.0 has a newer RDB version
-@Tag("once")
 class StreamDumpLikeRedisTest {
     private static final long RECENT_MS = 24L * 3600 * 1000;
     private final boolean isRedis70;

@@ -19,14 +19,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares replies, keyspace events, the replication stream and payloads of hashes with field TTLs. */
 @BesideRedis(
         value = "--repl-diskless-sync no --enable-debug-command yes",
         servers = {RealServer.REDIS_7_4, RealServer.REDIS_8_8, RealServer.VALKEY_9_1})
-@Tag("once")
 class FieldExpiryLikeRedisTest {
     private final RealRedis redis;
     private EmbeddedRedis embedded;

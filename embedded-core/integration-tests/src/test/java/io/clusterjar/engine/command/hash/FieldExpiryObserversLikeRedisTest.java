@@ -16,14 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares what a tracking client and a running snapshot observe when fields expire or their TTLs change. */
 @BesideRedis(
         value = "--enable-debug-command yes --hz 100",
         servers = {RealServer.REDIS_7_4, RealServer.REDIS_8_8, RealServer.VALKEY_9_1})
-@Tag("once")
 class FieldExpiryObserversLikeRedisTest {
     /** Requests on a hash whose field {@code a} has expired, {@code b} has a TTL and {@code c} has none. */
     private static final List<String> REQUESTS = List.of(

@@ -13,14 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares AOF-related replies and file names with redis-server. */
-@Tag("once")
 class AofCommandsLikeRedisTest {
     private static final List<String> REQUESTS = List.of(
             "WAITAOF 0 0 0",

@@ -15,13 +15,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Opens one directory alternately with an embedded node and redis-server. Each loads and extends the other's AOF. */
-@Tag("once")
 class AofLikeRedisTest {
     private static final int WRITES = 150;
 
