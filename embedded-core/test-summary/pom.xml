@@ -12,7 +12,7 @@
 
   <artifactId>clusterjar-test-summary</artifactId>
   <name>clusterjar-test-summary</name>
-  <description>Reports the skipped comparisons at the end of a test run. Never deployed.</description>
+  <description>Selects the tests of a change, and reports the skipped comparisons of a run. Never deployed.</description>
 
   <properties>
     <module.name>io.clusterjar.testsummary</module.name>

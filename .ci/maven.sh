@@ -1,0 +1,69 @@
+# shellcheck shell=bash
+# What .ci/run and .ci/changed share. Both source this file in the root of the checkout.
+
+command=$(.ci/readme command 2)
+case "$command" in
+    "mvn -B "*) ;;
+    *) echo "README's second command is not a maven run: '$command'" >&2; exit 1 ;;
+esac
+# shellcheck disable=SC2034 # used by the scripts that source this file
+read -r -a words <<<"$command"
+
+export MAVEN_OPTS="${MAVEN_OPTS:--Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1}"
+
+summary() {
+    local files
+    files=$(find . -path '*/target/surefire-reports/TEST-*.xml' -print)
+    [ -n "$files" ] || { echo "no tests ran"; return; }
+    # shellcheck disable=SC2086 # the paths contain no spaces
+    sed -n 's/.*<testsuite [^>]*>.*/&/p' $files | awk -v jdk="$1" '
+        { for (i = 1; i <= NF; i++) if (match($i, /^(tests|errors|failures|skipped)="[0-9]+"/)) {
+              split($i, pair, "\""); sub(/=.*/, "", $i); sum[$i] += pair[2] } }
+        END { printf "%s: tests %d, failures %d, errors %d, skipped %d\n",
+              jdk, sum["tests"], sum["failures"], sum["errors"], sum["skipped"] }'
+}
+
+# Maven prints one line per failed test. This prints the start of each stack trace.
+stack_traces() {
+    find . -path '*/target/surefire-reports/TEST-*.xml' -exec grep -a -h -m 3 -B 1 -A 40 -E '^ *<(failure|error) ' {} + \
+        | cut -c 1-400 || true
+}
+
+# verify JDK_HOME COMMAND...: runs the command, prints a summary, and returns the exit code of the command.
+verify() {
+    local home=$1 status=0
+    shift
+    find . -type d -path '*/target/surefire-reports' -prune -exec rm -rf {} +
+    echo "== $* (${home:-default JDK})"
+    if [ -n "$home" ]; then
+        JAVA_HOME="$home" "$@" || status=$?
+    else
+        "$@" || status=$?
+    fi
+    [ "$status" = 0 ] || stack_traces
+    summary "${home:-default JDK}"
+    return "$status"
+}
+
+# Prints the home of a JDK version, from the workflow's setup step or else from Debian's directory.
+newest() {
+    local placed=JAVA_HOME_$1_X64 home
+    for home in ${!placed:+"${!placed}"} /usr/lib/jvm/*"$1"*; do
+        [ -x "$home/bin/javac" ] || continue
+        grep -q "^JAVA_VERSION=\"$1" "$home/release" 2>/dev/null || continue
+        echo "$home"
+        return
+    done
+}
+
+install_programs() {
+    local tools=(git shellcheck)
+    command -v mvn >/dev/null || tools+=(maven)
+    .ci/install-programs "${tools[@]}"
+    command -v npm >/dev/null || { echo "The console's checks need Node.js 20.19 or later, with npm." >&2; exit 1; }
+    export CLUSTERJAR_TEST_SERVERS=required
+}
+
+check_javascript() {
+    (cd embedded-core/control && npm ci --no-audit --no-fund --loglevel=error && npm run --silent check)
+}
