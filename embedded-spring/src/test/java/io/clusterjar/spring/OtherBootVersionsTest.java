@@ -34,7 +34,7 @@ class OtherBootVersionsTest {
                 "-Dboot=" + boot,
                 "-Dredisson=" + redisson,
                 "-Dredisson.data=" + redissonData,
-                "-DexcludedGroups=once"));
+                "-DexcludedGroups=long"));
         if (boot.startsWith("2.") || boot.startsWith("3.0.")) {
             Files.delete(directory.resolve(TESTS).resolve("ServiceConnectionTest.java"));
         } else {
