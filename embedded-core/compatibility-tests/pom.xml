@@ -12,7 +12,7 @@
 
   <artifactId>clusterjar-compatibility-tests</artifactId>
   <name>clusterjar-compatibility-tests</name>
-  <description>Checks all artifacts against the API and stored data of releases. Never deployed.</description>
+  <description>Checks all artifacts against the API, names and stored data of releases. Never deployed.</description>
 
   <properties>
     <module.name>io.clusterjar.compatibility</module.name>
@@ -72,6 +72,19 @@
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-cli</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-test-support</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <version>${micrometer.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- The signatures of the rule name its types. -->

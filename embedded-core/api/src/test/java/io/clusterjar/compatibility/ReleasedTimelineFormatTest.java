@@ -1,15 +1,12 @@
 package io.clusterjar.compatibility;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Version 1 of the timeline's JSON Lines may gain kinds and fields. It never loses or retypes one. */
 class ReleasedTimelineFormatTest {
     @Test
-    void shouldWriteEveryReleasedFieldWhenEveryKindOfLineOccurs() {
-        assertThat(TimelineFields.current())
-                .contains("recording version 1")
-                .containsAll(Baseline.lines("timeline-fields.txt"));
+    void shouldWriteExactlyTheRecordedFieldsWhenEveryKindOfLineOccurs() throws IOException {
+        TimelineFields.current().assertMatches(Baseline.file("timeline-fields.txt"));
     }
 }

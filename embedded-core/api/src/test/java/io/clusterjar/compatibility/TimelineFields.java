@@ -8,10 +8,9 @@ import io.clusterjar.internal.timeline.JsonLines;
 import io.clusterjar.internal.timeline.TestFailure;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
+import io.clusterjar.testing.ReleasedSurface;
 import java.time.Duration;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,19 +25,14 @@ final class TimelineFields {
 
     private TimelineFields() {}
 
-    /** Prints the content of {@code timeline-fields.txt}. Run it with the jar of a release on the class path. */
-    public static void main(String[] args) {
-        current().forEach(System.out::println);
-    }
-
-    static SortedSet<String> current() {
-        SortedSet<String> fields = new TreeSet<>();
+    static ReleasedSurface current() {
+        ReleasedSurface fields = new ReleasedSurface();
         for (String line : (failover() + everyEventKind()).lines().toList()) {
             String kind = KIND.matcher(line).results().findFirst().orElseThrow().group(1);
             for (Matcher field = FIELD.matcher(line); field.find(); ) {
                 String name = kind + " " + field.group(1);
                 if (!field.group(1).equals("kind")) {
-                    fields.add(name + " " + (ENUMERATED.contains(name) ? field.group(2) : type(field.group(2))));
+                    fields.add(name, ENUMERATED.contains(name) ? field.group(2) : type(field.group(2)));
                 }
             }
         }

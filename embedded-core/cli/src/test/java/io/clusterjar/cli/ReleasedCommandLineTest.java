@@ -72,6 +72,7 @@ class ReleasedCommandLineTest {
             2 advance soon
             2 status --no-such-option
             2 no-such-command
+            2 edge
             2 up --port 0 --initial-data no-such-file
             0 down
             1 status
@@ -83,15 +84,14 @@ class ReleasedCommandLineTest {
     Path home;
 
     @Test
-    void shouldKeepEveryReleasedCommandAndOption() throws IOException {
-        ReleasedSurface released = ReleasedSurface.read(OPTIONS);
+    void shouldHaveExactlyTheRecordedCommandsAndOptions() throws IOException {
         Context context = new Context(System.out, System.err, Map.of(), false, new CountDownLatch(1));
         CommandLine root = new CommandLine(new RootCommand());
         Commands.names().forEach(name -> root.addSubcommand(name, new CommandLine(Commands.create(name, context))));
 
-        addCommand(root.getCommandSpec(), released);
+        addCommand(root.getCommandSpec());
 
-        current.assertKeeps(OPTIONS);
+        current.assertMatches(OPTIONS);
     }
 
     @Test
@@ -106,6 +106,11 @@ class ReleasedCommandLineTest {
         try (Invocation up = run("up --port 0 --sentinel --tls --json")) {
             addValue("up $", up.awaitJson());
             addRun(0, "status --json");
+            addRun(0, "chaos --json", "@1h+1s pause node-1");
+            addRun(0, "chaos --json");
+            addRun(0, "chaos --stop --json");
+            addRun(0, "inject loss node-1 probability=0.1 --json");
+            addRun(0, "stop node-2 --json");
         }
         addRun(0, "simulate --standalone --seeds 1 --duration 1s --faults none --json");
         addRun(
@@ -114,10 +119,10 @@ class ReleasedCommandLineTest {
                 "--faults=@500+4000 cut node-1 rest",
                 "-o=" + home);
 
-        current.assertKeeps(OUTPUT);
+        current.assertMatches(OUTPUT);
     }
 
-    private void addCommand(CommandSpec command, ReleasedSurface released) {
+    private void addCommand(CommandSpec command) {
         String name = command.qualifiedName();
         current.add(name, command.aliases());
         for (ArgSpec argument : command.args()) {
@@ -128,15 +133,13 @@ class ReleasedCommandLineTest {
             for (String spelling : spellings) {
                 String item = name + " " + spelling;
                 addArgument(item, argument);
+                current.addInput(item, name, argument.required());
                 spellings.stream()
                         .filter(other -> !other.equals(spelling))
                         .forEach(other -> current.add(item, "alias=" + other));
-                assertThat(argument.required() && released.has(name) && !released.has(item))
-                        .as("%s is new and required, so released command lines fail", item)
-                        .isFalse();
             }
         }
-        command.subcommands().values().forEach(subcommand -> addCommand(subcommand.getCommandSpec(), released));
+        command.subcommands().values().forEach(subcommand -> addCommand(subcommand.getCommandSpec()));
     }
 
     /** Each trait is something that the argument accepts, so that accepting more is compatible. */
@@ -147,7 +150,6 @@ class ReleasedCommandLineTest {
                 type.isEnum()
                         ? ""
                         : type.getSimpleName().toLowerCase(Locale.ROOT).replace("integer", "int"),
-                argument.required() ? "" : "optional",
                 argument.arity().min() == 0 ? "no-value" : "",
                 argument.arity().max() > 0 ? "value" : "",
                 argument.arity().max() > 1 ? "values" : "",

@@ -16,9 +16,7 @@ import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -37,9 +35,6 @@ class ReleasedRoutesTest {
 
     private final ReleasedSurface current = new ReleasedSurface();
 
-    /** The parameters and fields that a request must have, each with the route or object that contains it. */
-    private final Map<String, String> requiredInput = new LinkedHashMap<>();
-
     @BeforeAll
     static void start() {
         api = new ApiFixture(EmbeddedRedis.builder().start());
@@ -52,15 +47,11 @@ class ReleasedRoutesTest {
     }
 
     @Test
-    void shouldKeepEveryReleasedRouteAndField() throws IOException {
-        ReleasedSurface released = ReleasedSurface.read(BASELINE);
+    void shouldHaveExactlyTheRecordedRoutesAndFields() throws IOException {
         document.operations().forEach(operation -> addRoute(operation.toString(), operation.definition()));
         addResponse("error", document.root().at("/components/responses/Error"));
 
-        assertThat(requiredInput.keySet())
-                .as("New required input, which released requests do not send. Make it optional")
-                .noneMatch(item -> !released.has(item) && released.has(requiredInput.get(item)));
-        current.assertKeeps(BASELINE);
+        current.assertMatches(BASELINE);
     }
 
     @ParameterizedTest
@@ -202,11 +193,7 @@ class ReleasedRoutesTest {
 
     private void addInput(String item, String parent, JsonNode schema, boolean required) {
         addValue(item, schema, true);
-        if (required) {
-            requiredInput.put(item, parent);
-        } else {
-            current.add(item, "optional");
-        }
+        current.addInput(item, parent, required);
     }
 
     private void addValue(String item, JsonNode reference, boolean input) {

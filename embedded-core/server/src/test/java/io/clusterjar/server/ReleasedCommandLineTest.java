@@ -3,8 +3,6 @@ package io.clusterjar.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +44,6 @@ class ReleasedCommandLineTest {
             for (int port : ports) {
                 try (Jedis client = ForkedServer.client(port)) {
                     assertThat(client.configGet("*"))
-                            .containsKeys(releasedDirectives())
                             .containsEntry("save", "")
                             .containsEntry("hz", "12")
                             .containsEntry("maxmemory-policy", "allkeys-lru")
@@ -67,16 +64,6 @@ class ReleasedCommandLineTest {
             try (Jedis client = ForkedServer.client(port)) {
                 assertThat(client.info("server")).contains("redis_mode:sentinel");
             }
-        }
-    }
-
-    /** Every directive is also a command-line option. */
-    private static String[] releasedDirectives() throws IOException {
-        try (InputStream in = ReleasedCommandLineTest.class.getResourceAsStream("released-directives.txt")) {
-            return new String(in.readAllBytes(), UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .toArray(String[]::new);
         }
     }
 }

@@ -1,18 +1,33 @@
 package io.clusterjar.compatibility.api;
 
+import io.clusterjar.testing.Baselines;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The API of one module. In a signature file, each section is an unindented line followed by its indented members. The
  * first section is the module itself, and the others are its types.
  */
 record Api(List<Section> sections) {
-    record Section(Declaration header, List<Declaration> members) {}
+    private static final String HEADER =
+            "# The exported API. Never edit or remove a released line: see CONTRIBUTING.md.\n";
+
+    record Section(Declaration header, List<Declaration> members) {
+        /** Returns the name of the type, or an empty string for the module. */
+        private String sortKey() {
+            String[] words = header.signature().split("[ <]", 3);
+            return words[0].equals("module") ? "" : words[1];
+        }
+    }
 
     static Api parse(String text) {
         List<Section> sections = new ArrayList<>();
@@ -26,8 +41,43 @@ record Api(List<Section> sections) {
         return new Api(sections);
     }
 
-    String moduleName() {
-        return sections.get(0).header().signature().substring("module ".length());
+    /** Compares this recorded API with the current one. */
+    Baselines.Difference differenceTo(ApiReader reader, String module) {
+        Api promised = reader.baseline(module);
+        return new Baselines.Difference(
+                incompatibilities(reader.current(module)), additionsIn(promised), HEADER + union(promised));
+    }
+
+    private List<String> additionsIn(Api current) {
+        Map<Declaration, Section> recorded = index(sections, Section::header);
+        List<String> additions = new ArrayList<>();
+        for (Section section : current.sections) {
+            Section known = recorded.get(section.header());
+            if (known == null) {
+                additions.add(section.header().toString());
+            } else {
+                section.members().stream()
+                        .filter(member -> !known.members().contains(member))
+                        .forEach(member -> additions.add(section.header().signature() + ": " + member));
+            }
+        }
+        return additions;
+    }
+
+    /** Returns the lines of both. A declaration whose modifiers differ appears twice, so that no line changes. */
+    private Api union(Api other) {
+        Map<Declaration, Set<Declaration>> merged = new LinkedHashMap<>();
+        Stream.concat(sections.stream(), other.sections.stream())
+                .forEach(section -> merged.computeIfAbsent(section.header(), header -> new LinkedHashSet<>())
+                        .addAll(section.members()));
+        return new Api(merged.entrySet().stream()
+                .map(entry -> new Section(
+                        entry.getKey(),
+                        entry.getValue().stream()
+                                .sorted(Comparator.comparing(Declaration::signature))
+                                .toList()))
+                .sorted(Comparator.comparing(Section::sortKey))
+                .toList());
     }
 
     /** Returns one message for each change from this API to {@code current} that can break a user's program. */
@@ -51,9 +101,10 @@ record Api(List<Section> sections) {
         List<String> problems = new ArrayList<>();
         boolean extensible = released.header().is("extensible");
         compare(released.header(), current.header(), true).ifPresent(problems::add);
-        Map<String, Declaration> added = index(current.members(), Declaration::signature);
+        Map<String, Declaration> successors = index(current.members(), Declaration::signature);
+        Map<String, Declaration> known = index(released.members(), Declaration::signature);
         for (Declaration member : released.members()) {
-            Declaration successor = added.remove(member.signature());
+            Declaration successor = successors.get(member.signature());
             if (successor == null) {
                 problems.add("removed or changed: " + member);
             } else {
@@ -62,7 +113,7 @@ record Api(List<Section> sections) {
         }
         if (extensible) {
             current.members().stream()
-                    .filter(member -> member.is("abstract") && added.containsKey(member.signature()))
+                    .filter(member -> member.is("abstract") && !known.containsKey(member.signature()))
                     .forEach(member -> problems.add("added without a default: " + member));
         }
         return problems;
@@ -82,7 +133,7 @@ record Api(List<Section> sections) {
         return !before.is(modifier) && after.is(modifier);
     }
 
-    private static <T> Map<String, T> index(List<T> values, Function<T, String> key) {
+    private static <K, T> Map<K, T> index(List<T> values, Function<T, K> key) {
         return values.stream().collect(Collectors.toMap(key, value -> value, (first, second) -> first));
     }
 

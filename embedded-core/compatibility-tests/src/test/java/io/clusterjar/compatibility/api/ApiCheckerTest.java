@@ -2,6 +2,7 @@ package io.clusterjar.compatibility.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Baselines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -121,6 +122,31 @@ class ApiCheckerTest {
 
         assertThat(compare(compile("m1", MODULE, "+void m() {}"), aggregate, part))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            +class A {}                           | +class A { +void m() {} }                  | method m()
+            +class A {}                           | +class A {} +class B {}                    | class p.T.B
+            +enum A { X }                         | +enum A { X, Y }                           | field Y
+            +@interface A {}                      | +@interface A { int v() default 1; }       | v(): int = 1
+            protected void m() {}                 | +void m() {}                               | public method m()
+            +final class A {}                     | +class A {}                                | extensible class
+            +class A { +void m() {} }             | +class B { +void m() {} } +class A extends B {} | extends p.T.B
+            """)
+    void shouldReportAnAdditionUntilItsLinesAreAdded(String before, String after, String expected) throws IOException {
+        try (ApiReader released = new ApiReader(List.of(compile("m1", MODULE, before)));
+                ApiReader current = new ApiReader(List.of(compile("m2", MODULE, after)))) {
+            String recorded = Api.parse("").differenceTo(released, "m").extended();
+
+            Baselines.Difference difference = Api.parse(recorded).differenceTo(current, "m");
+
+            assertThat(difference.additions()).anyMatch(line -> line.contains(expected));
+            assertThat(difference.extended().lines())
+                    .containsSubsequence(recorded.lines().toList());
+            assertThat(Api.parse(difference.extended()).differenceTo(current, "m"))
+                    .isEqualTo(new Baselines.Difference(List.of(), List.of(), difference.extended()));
+        }
     }
 
     private static List<String> compare(Path released, Path... current) throws IOException {

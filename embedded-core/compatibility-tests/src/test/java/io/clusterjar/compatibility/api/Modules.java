@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** The clusterjar modules on a class path, and what {@code requires} of each one gives a user. */
 final class Modules {
     private static final Pattern MODULE_NAME = Pattern.compile("<module\\.name>(.+)</module\\.name>");
+    private static final Pattern ARTIFACT_ID = Pattern.compile("(?s)</parent>.*?<artifactId>(.+?)</artifactId>");
 
     /** The agent has no module descriptor that could hide these packages. */
     private static final String AGENT_INTERNALS = "io.clusterjar.agent.internal.";
@@ -37,15 +38,16 @@ final class Modules {
         }
     }
 
-    /** Returns the module names of the artifacts that a checkout publishes. */
-    static SortedSet<String> published(Path checkout) throws IOException {
-        SortedSet<String> names = new TreeSet<>();
+    /** Returns the artifact IDs that a checkout publishes, by module name. */
+    static Map<String, String> published(Path checkout) throws IOException {
+        Map<String, String> names = new TreeMap<>();
         try (Stream<Path> poms = Files.find(checkout, 3, (file, attributes) -> file.endsWith("pom.xml"))) {
             for (Path pom : poms.toList()) {
                 String text = Files.readString(pom);
                 Matcher name = MODULE_NAME.matcher(text);
-                if (name.find() && !text.contains("<maven.deploy.skip>true<")) {
-                    names.add(name.group(1));
+                Matcher artifact = ARTIFACT_ID.matcher(text);
+                if (name.find() && artifact.find() && !text.contains("<maven.deploy.skip>true<")) {
+                    names.put(name.group(1), artifact.group(1));
                 }
             }
         }

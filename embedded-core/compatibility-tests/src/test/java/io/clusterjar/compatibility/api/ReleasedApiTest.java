@@ -2,46 +2,58 @@ package io.clusterjar.compatibility.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Baselines;
+import io.clusterjar.testing.ReleasedSurface;
+import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Programs that were written or compiled against the last release still compile and link. */
+/** Programs that were written or compiled against a release still compile and link, and all new API is recorded. */
 class ReleasedApiTest {
-    static List<Path> signatureFiles() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("api"))) {
-            return files.filter(file -> file.toString().endsWith(".txt"))
-                    .sorted()
-                    .toList();
+    private static final Path SIGNATURES = Path.of("api");
+    private static final String SUFFIX = ".txt";
+
+    /** Returns the modules that have an API now, and those that had one. */
+    static Set<String> modules() throws IOException {
+        try (ApiReader reader = ApiReader.ofClassPath();
+                Stream<Path> files = Files.list(SIGNATURES)) {
+            Set<String> modules = new TreeSet<>(reader.modulesWithApi());
+            files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(SUFFIX))
+                    .forEach(name -> modules.add(name.substring(0, name.length() - SUFFIX.length())));
+            return modules;
         }
     }
 
     @Test
-    void shouldHaveASignatureFileWhenAPublishedModuleExportsAPackage() throws IOException {
+    void shouldPublishExactlyTheRecordedModules() throws IOException {
+        Map<String, String> published = Modules.published(Repository.ROOT);
         try (ApiReader reader = ApiReader.ofClassPath()) {
             assertThat(reader.modules())
                     .as("Every published module must be a dependency of compatibility-tests")
-                    .containsAll(Modules.published(Path.of("..", "..")));
-            assertThat(reader.modulesWithApi()).allSatisfy(module -> assertThat(Path.of("api", module + ".txt"))
-                    .as("Write the signature file with: ApiReader api %s (see CONTRIBUTING.md)", module)
-                    .isRegularFile());
+                    .containsAll(published.keySet());
         }
+        ReleasedSurface current = new ReleasedSurface();
+        published.forEach((module, artifact) -> current.add(artifact, module));
+
+        current.assertMatches(Path.of("names", "artifacts.txt"));
     }
 
     @ParameterizedTest
-    @MethodSource("signatureFiles")
-    void shouldKeepTheReleasedApiWhenAModuleChanges(Path signatureFile) throws IOException {
-        Api released = Api.parse(Files.readString(signatureFile));
+    @MethodSource("modules")
+    void shouldExportExactlyTheRecordedApi(String module) throws IOException {
+        Path file = SIGNATURES.resolve(module + SUFFIX);
 
         try (ApiReader reader = ApiReader.ofClassPath()) {
-            assertThat(released.incompatibilities(reader.current(released.moduleName())))
-                    .as("Incompatible changes against %s. Keep the old declaration and deprecate it", signatureFile)
-                    .isEmpty();
+            Baselines.check(file, Api.parse(Baselines.read(file)).differenceTo(reader, module));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.edge.EdgeClient;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +25,10 @@ final class Contents {
     /** Fields of XINFO that a restart may change. */
     private static final Set<String> TRANSIENT_FIELDS =
             Set.of("radix-tree-keys", "radix-tree-nodes", "seen-time", "active-time");
+
+    private interface Client {
+        Object executeBytes(byte[]... words);
+    }
 
     private Contents() {}
 
@@ -57,19 +62,30 @@ final class Contents {
         return lines;
     }
 
+    /** Lists the keys whose names start with one of the hash tags, from whichever machines have them. */
+    static List<String> of(EdgeClient client, List<String> hashTags) {
+        List<String> lines = new ArrayList<>();
+        for (String tag : hashTags) {
+            Object keys = call(client::executeBytes, "EVAL_RO", "return redis.call('KEYS', KEYS[1] .. '*')", "1", tag);
+            sorted(keys).forEach(key -> lines.add(escape(key) + " " + describe(client::executeBytes, key)));
+        }
+        return lines;
+    }
+
     private static List<String> data(ClusterNode node) {
         List<String> lines = new ArrayList<>();
-        try (LocalClient client = node.client()) {
+        try (LocalClient local = node.client()) {
+            Client client = local::executeBytes;
             boolean cluster = node.deployment() instanceof EmbeddedCluster;
             if (cluster) {
-                client.execute("READONLY");
+                local.execute("READONLY");
             }
             sorted(call(client, "ACL", "LIST")).forEach(user -> lines.add("  " + user));
             for (Object library : (List<?>) call(client, "FUNCTION", "LIST", "WITHCODE")) {
                 lines.add("  library " + abbreviate(text(library)));
             }
             for (int database = 0; database < (cluster ? 1 : 16); database++) {
-                client.execute("SELECT", Integer.toString(database));
+                local.execute("SELECT", Integer.toString(database));
                 for (String key : sorted(call(client, "KEYS", "*"))) {
                     String fieldTtls = Dataset.hasFieldTtls(node.version()) ? fieldTtls(client, key) : "";
                     lines.add("  db" + database + " " + escape(key) + " " + describe(client, key) + fieldTtls);
@@ -79,7 +95,7 @@ final class Contents {
         return lines;
     }
 
-    private static String describe(LocalClient client, String key) {
+    private static String describe(Client client, String key) {
         String type = text(call(client, "TYPE", key));
         String value =
                 switch (type) {
@@ -97,7 +113,7 @@ final class Contents {
         return type + encoding + " expires=" + call(client, "PEXPIRETIME", key) + " [" + abbreviate(value) + "]";
     }
 
-    private static String fieldTtls(LocalClient client, String key) {
+    private static String fieldTtls(Client client, String key) {
         if (!text(call(client, "TYPE", key)).equals("hash")) {
             return "";
         }
@@ -111,7 +127,7 @@ final class Contents {
                 .collect(Collectors.joining());
     }
 
-    private static Object call(LocalClient client, String... arguments) {
+    private static Object call(Client client, String... arguments) {
         return client.executeBytes(Arrays.stream(arguments).map(Dataset::latin1).toArray(byte[][]::new));
     }
 

@@ -8,18 +8,9 @@ import io.clusterjar.LocalClient;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDateTime;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /** Writes the fixtures of a release. Run it with that release's jars on the class path; see CONTRIBUTING.md. */
 final class FixtureWriter {
@@ -49,16 +40,7 @@ final class FixtureWriter {
     private static void writeAll(Path release) throws IOException, InterruptedException {
         Files.createDirectory(release);
         for (Fixture fixture : Fixture.values()) {
-            Path data = Files.createTempDirectory("clusterjar-fixture");
-            List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-            command.addAll(List.of("-cp", System.getProperty("java.class.path"), FixtureWriter.class.getName()));
-            command.addAll(List.of(release.toString(), fixture.name(), data.toString()));
-            if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
-                throw new IllegalStateException("Writing " + fixture + " failed");
-            }
-            moveToArchive(data, fixture.archive(release));
+            Archives.create(fixture.archive(release), FixtureWriter.class, release.toString(), fixture.name());
         }
     }
 
@@ -134,25 +116,5 @@ final class FixtureWriter {
         crash.close();
         deployment.await().fastForward().until("the old master is a replica", () -> !master.isMaster());
         deployment.await().fastForward().converged();
-    }
-
-    private static void moveToArchive(Path data, Path archive) throws IOException {
-        try (Stream<Path> walk = Files.walk(data);
-                ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
-            for (Path file : walk.sorted(Comparator.reverseOrder()).toList()) {
-                if (Files.isRegularFile(file)) {
-                    byte[] bytes = Files.readAllBytes(file);
-                    if (new String(bytes, StandardCharsets.ISO_8859_1).contains("clusterjar-fixture")) {
-                        throw new IllegalStateException(file + " contains a path of this machine");
-                    }
-                    ZipEntry entry =
-                            new ZipEntry(data.relativize(file).toString().replace('\\', '/'));
-                    entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
-                    zip.putNextEntry(entry);
-                    zip.write(bytes);
-                }
-                Files.delete(file);
-            }
-        }
     }
 }

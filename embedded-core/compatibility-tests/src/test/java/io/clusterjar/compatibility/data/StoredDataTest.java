@@ -14,8 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +40,7 @@ class StoredDataTest {
     @ParameterizedTest
     @MethodSource("plainFixtures")
     void shouldHaveAllContentsWhenAReleaseWroteTheDirectory(Path release, Fixture fixture) throws IOException {
-        extract(fixture.archive(release));
+        Archives.extract(fixture.archive(release), directory);
 
         assertOpensTwiceWith(release, fixture, Files.readAllLines(fixture.contents(release)));
     }
@@ -51,7 +49,7 @@ class StoredDataTest {
     @ParameterizedTest
     @MethodSource("chronicleFixtures")
     void shouldLoadTheCheckpointWhenAReleaseWroteIt(Path release, Fixture fixture) throws IOException {
-        extract(fixture.archive(release));
+        Archives.extract(fixture.archive(release), directory);
         alterMarkerInAof();
 
         assertOpensTwiceWith(release, fixture, Files.readAllLines(fixture.contents(release)));
@@ -61,7 +59,7 @@ class StoredDataTest {
     @ParameterizedTest
     @MethodSource("chronicleFixtures")
     void shouldLoadTheEntireAofWhenTheCheckpointIsMissing(Path release, Fixture fixture) throws IOException {
-        extract(fixture.archive(release));
+        Archives.extract(fixture.archive(release), directory);
         alterMarkerInAof();
         Files.delete(file("checkpoint"));
 
@@ -77,7 +75,7 @@ class StoredDataTest {
     /** The store has no AOF, so all of this comes from a checkpoint with a field TTL index (format 1). */
     @Test
     void shouldLoadTheCheckpointWhenItHasTheTypesOfRedis88() throws IOException {
-        extract(Path.of("fixtures", "chronicle-redis-8.8.zip"));
+        Archives.extract(Path.of("fixtures", "chronicle-redis-8.8.zip"), directory);
 
         try (RedisDeployment deployment = EmbeddedRedis.builder()
                 .version(ServerVersion.REDIS_8_8)
@@ -120,16 +118,6 @@ class StoredDataTest {
             return files.filter(file -> file.toString().endsWith(suffix))
                     .findFirst()
                     .orElseThrow();
-        }
-    }
-
-    private void extract(Path archive) throws IOException {
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path file = directory.resolve(entry.getName());
-                Files.createDirectories(file.getParent());
-                Files.copy(zip, file);
-            }
         }
     }
 

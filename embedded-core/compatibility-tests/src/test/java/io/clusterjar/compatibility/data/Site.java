@@ -1,0 +1,132 @@
+package io.clusterjar.compatibility.data;
+
+import io.clusterjar.edge.EdgeRedis;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Three edge machines with a master and a replica each, on free loopback ports. The site listens on the ports of a
+ * machine until it starts, so the other machines cannot connect to a foreign server.
+ */
+final class Site implements AutoCloseable {
+    private static final int MACHINES = 3;
+    private static final int NODES_PER_MACHINE = 2;
+    private static final int NODES = MACHINES * NODES_PER_MACHINE;
+    private static final int BUS_OFFSET = 10_000;
+    private static final int MAX_ATTEMPTS = 100;
+
+    /** The range of first ports. The bus ports stay below the ephemeral ports of common systems. */
+    private static final int MIN_PORT = 12_000;
+
+    private static final int MAX_PORT = 22_000;
+
+    /** The client port, the bus port and the port in a node's name, in {@code nodes.conf}. */
+    private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:|@|nodename=edge-)\\d+");
+
+    private static final String PORT_FILE = "first-port.txt";
+
+    private final Path directory;
+    private final Map<Integer, ServerSocket> reserved = new HashMap<>();
+    private final List<EdgeRedis> machines = new ArrayList<>();
+
+    Site(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Starts the machines. If they have run before, it first replaces their ports in each {@code nodes.conf}. */
+    List<EdgeRedis> start() throws IOException {
+        int firstPort = reservePorts();
+        Path portFile = directory.resolve(PORT_FILE);
+        if (Files.exists(portFile)) {
+            shiftPorts(firstPort - Integer.parseInt(Files.readString(portFile)));
+        }
+        Files.writeString(portFile, Integer.toString(firstPort));
+        String[] peers = IntStream.range(0, MACHINES)
+                .mapToObj(machine -> "127.0.0.1:" + (firstPort + machine * NODES_PER_MACHINE))
+                .toArray(String[]::new);
+        for (int machine = 0; machine < MACHINES; machine++) {
+            int port = firstPort + machine * NODES_PER_MACHINE;
+            for (int node = port; node < port + NODES_PER_MACHINE; node++) {
+                reserved.remove(node).close();
+                reserved.remove(node + BUS_OFFSET).close();
+            }
+            String name = "machine-" + (machine + 1);
+            machines.add(EdgeRedis.builder(directory.resolve(name))
+                    .name(name)
+                    .port(port)
+                    .peers(peers)
+                    .start());
+        }
+        return List.copyOf(machines);
+    }
+
+    /** Returns the ID that each node has in its own {@code nodes.conf}. */
+    List<String> storedNodeIds() throws IOException {
+        List<String> ids = new ArrayList<>();
+        for (Path file : nodesFiles()) {
+            Files.readAllLines(file).stream()
+                    .filter(line -> line.contains("myself"))
+                    .forEach(line -> ids.add(line.substring(0, line.indexOf(' '))));
+        }
+        return ids;
+    }
+
+    private void shiftPorts(int offset) throws IOException {
+        for (Path file : nodesFiles()) {
+            Files.writeString(
+                    file,
+                    PORT.matcher(Files.readString(file))
+                            .replaceAll(port -> Integer.toString(Integer.parseInt(port.group()) + offset)));
+        }
+    }
+
+    private List<Path> nodesFiles() throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.endsWith("nodes.conf")).toList();
+        }
+    }
+
+    private int reservePorts() throws IOException {
+        InetAddress loopback = InetAddress.getByName("127.0.0.1");
+        for (int attempt = 1; ; attempt++) {
+            int first = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
+            try {
+                for (int port = first; port < first + NODES; port++) {
+                    reserved.put(port, new ServerSocket(port, 0, loopback));
+                    reserved.put(port + BUS_OFFSET, new ServerSocket(port + BUS_OFFSET, 0, loopback));
+                }
+                return first;
+            } catch (BindException inUse) {
+                releasePorts();
+                if (attempt == MAX_ATTEMPTS) {
+                    throw inUse;
+                }
+            }
+        }
+    }
+
+    private void releasePorts() throws IOException {
+        for (ServerSocket socket : reserved.values()) {
+            socket.close();
+        }
+        reserved.clear();
+    }
+
+    @Override
+    public void close() throws IOException {
+        machines.forEach(EdgeRedis::close);
+        releasePorts();
+    }
+}

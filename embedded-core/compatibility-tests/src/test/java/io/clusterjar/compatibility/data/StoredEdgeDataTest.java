@@ -1,0 +1,167 @@
+package io.clusterjar.compatibility.data;
+
+import static io.clusterjar.compatibility.data.EdgeFixture.CONFIRMED_EVENTS;
+import static io.clusterjar.compatibility.data.EdgeFixture.EVENTS;
+import static io.clusterjar.compatibility.data.EdgeFixture.STREAM;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.compatibility.data.EdgeFixture.Ending;
+import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.EdgeRedisBuilder;
+import io.clusterjar.edge.Upstream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The edge directories that a release wrote still open, with their keys, queued events and identities. */
+@ParameterizedClass
+@MethodSource("releasesAndEndings")
+class StoredEdgeDataTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final Path release;
+    private final Ending ending;
+
+    @TempDir
+    Path directory;
+
+    StoredEdgeDataTest(Path release, Ending ending) {
+        this.release = release;
+        this.ending = ending;
+    }
+
+    static List<Arguments> releasesAndEndings() throws IOException {
+        try (Stream<Path> releases = Files.list(Path.of("edge-fixtures"))) {
+            return releases.filter(Files::isDirectory)
+                    .sorted()
+                    .flatMap(release -> Stream.of(Ending.values()).map(ending -> Arguments.of(release, ending)))
+                    .toList();
+        }
+    }
+
+    @Test
+    void shouldHaveAllKeysWhenAMachineWroteAnAof() throws IOException {
+        assertOpensTwice(extractMachine(EdgeFixture.MACHINE));
+    }
+
+    @Test
+    void shouldHaveAllKeysWhenAMachineUsedChronicleStorage() throws IOException {
+        assertOpensTwice(extractMachine(EdgeFixture.CHRONICLE));
+    }
+
+    /** A machine that did not recognise the backup would replace its data again, and lose the later keys. */
+    @Test
+    void shouldKeepTheLaterKeysWhenTheBackupWasAlreadyRestored() throws IOException {
+        assertOpensTwice(extractMachine(EdgeFixture.RESTORED).restoreReplacing(directory.resolve(EdgeFixture.BACKUP)));
+    }
+
+    @Test
+    void shouldServeTheKeysAndKnowTheirAgeWhenTheUpstreamIsOffline() throws IOException {
+        EdgeRedisBuilder builder = extractMachine(EdgeFixture.REPLICA);
+        String record = Files.readString(directory.resolve(EdgeFixture.MACHINE_DIRECTORY + "/node-1/last-sync"));
+        Instant lastSync = Instant.ofEpochMilli(Long.parseLong(record.replaceAll("\\D", "")));
+        Duration minAge = Duration.between(lastSync, Instant.now()).minus(PATIENCE);
+
+        try (ServerSocket offline = silentServer()) {
+            builder.replicaOf(upstream(offline));
+            for (int start = 1; start <= 2; start++) {
+                try (EdgeRedis edge = builder.start()) {
+                    assertHasAllKeys(edge);
+                    assertThat(edge.health().replicatedDataAge())
+                            .hasValueSatisfying(age -> assertThat(age).isGreaterThan(minAge));
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldDeliverEachEventOnceAndInOrderWhenTheOutboxHasQueuedEvents() throws Exception {
+        EdgeRedisBuilder builder = extractMachine(EdgeFixture.OUTBOX);
+        try (ServerSocket offline = silentServer();
+                EdgeRedis edge = builder.outbox(upstream(offline), STREAM).start()) {
+            assertThat(edge.outbox().pending()).isEqualTo(EVENTS - CONFIRMED_EVENTS);
+        }
+
+        try (EmbeddedRedis central = EdgeFixture.startCentral(directory)) {
+            assertThat(received(central)).hasSizeBetween(CONFIRMED_EVENTS + 1, EVENTS - 1);
+            try (EdgeRedis edge =
+                    builder.outbox(EdgeFixture.upstream(central), STREAM).start()) {
+                edge.outbox().add(Map.of("n", Integer.toString(EVENTS)));
+
+                assertThat(edge.outbox().awaitDelivery(PATIENCE))
+                        .as("delivered; %s", edge.health().reasons())
+                        .isTrue();
+                assertThat(received(central))
+                        .containsExactlyElementsOf(IntStream.rangeClosed(0, EVENTS)
+                                .mapToObj(n -> List.of("n", Integer.toString(n)))
+                                .toList());
+                assertThat(edge.outbox().lost()).isZero();
+                assertHasAllKeys(edge);
+            }
+        }
+    }
+
+    /** The replicas would hide a machine that ignored its directory, but its nodes would have new IDs. */
+    @Test
+    void shouldKeepTheKeysAndNodeIdsWhenAllMachinesOfASiteStart() throws IOException {
+        Archives.extract(EdgeFixture.SITE.archive(release, ending), directory);
+
+        try (Site site = new Site(directory)) {
+            List<String> ids = site.storedNodeIds();
+            for (EdgeRedis machine : site.start()) {
+                assertHasAllKeys(machine);
+                assertThat(String.valueOf(machine.client().execute("CLUSTER", "NODES"))
+                                .lines()
+                                .map(line -> line.substring(0, line.indexOf(' '))))
+                        .containsExactlyInAnyOrderElementsOf(ids);
+            }
+        }
+    }
+
+    private EdgeRedisBuilder extractMachine(EdgeFixture fixture) throws IOException {
+        Archives.extract(fixture.archive(release, ending), directory);
+        return fixture.machine(directory);
+    }
+
+    /** The second start reads what the current code wrote over the files of the release. */
+    private void assertOpensTwice(EdgeRedisBuilder builder) throws IOException {
+        for (int start = 1; start <= 2; start++) {
+            try (EdgeRedis edge = builder.start()) {
+                assertHasAllKeys(edge);
+            }
+        }
+    }
+
+    private void assertHasAllKeys(EdgeRedis edge) throws IOException {
+        assertThat(Contents.of(edge.client().withTimeout(PATIENCE), EdgeFixture.HASH_TAGS))
+                .containsExactlyElementsOf(Files.readAllLines(EdgeFixture.contents(release)));
+    }
+
+    /** Returns the fields of each event in the central stream. */
+    private static List<Object> received(EmbeddedRedis central) {
+        return ((List<?>) central.initialMaster().execute("XRANGE", STREAM, "-", "+"))
+                .stream().<Object>map(entry -> ((List<?>) entry).get(1)).toList();
+    }
+
+    private static ServerSocket silentServer() throws IOException {
+        return new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+    }
+
+    private static Upstream upstream(ServerSocket server) {
+        return Upstream.at("127.0.0.1", server.getLocalPort());
+    }
+}
