@@ -21,10 +21,13 @@ enum EntryFormat {
      * change needs a new format version. A value is never among the bytes that freeing its entry overwrites, because a
      * command may still have a view of it.
      */
-    KEYS(3, 2, true, PageAllocator.FREE_HEADER_BYTES, 12),
+    KEYS(2, true, PageAllocator.FREE_HEADER_BYTES, 12),
 
-    /** The elements of a hash, set or sorted set: aligned to 4 bytes, in up to 16 GB of pages. Buckets are a large share of their memory, and therefore smaller. */
-    ELEMENTS(2, 1, false, 0, 10);
+    /**
+     * The elements of a hash, set or sorted set: aligned to 4 bytes until the page numbers run out and then to 8, in up
+     * to 32 GB of pages. Buckets are a large share of their memory, and therefore smaller.
+     */
+    ELEMENTS(1, false, 0, 10);
 
     /** The key length that marks a long key. */
     static final int LONG_KEY = 255;
@@ -33,8 +36,6 @@ enum EntryFormat {
 
     static final int FLAGS_AT = 3;
 
-    /** The binary logarithm of the alignment. */
-    final int unitBits;
     /** The offset of the key length, and thus the size of the length field. */
     final int keyLengthAt;
 
@@ -45,8 +46,7 @@ enum EntryFormat {
     /** The cells per bucket of the {@link BucketTable}. */
     final int bucketCells;
 
-    EntryFormat(int unitBits, int keyLengthAt, boolean hasFlags, int minValueAt, int bucketCells) {
-        this.unitBits = unitBits;
+    EntryFormat(int keyLengthAt, boolean hasFlags, int minValueAt, int bucketCells) {
         this.keyLengthAt = keyLengthAt;
         this.hasFlags = hasFlags;
         this.prefixAt = keyLengthAt + (hasFlags ? 2 : 1);

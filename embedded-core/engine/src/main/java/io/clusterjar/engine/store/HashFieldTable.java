@@ -8,7 +8,11 @@ final class HashFieldTable extends PackedTable {
     private long redisValueBytes;
 
     HashFieldTable() {
-        super(0);
+        this(PageAllocator.MAX_PAGES);
+    }
+
+    HashFieldTable(int maxPages) {
+        super(0, maxPages);
     }
 
     @Nullable

@@ -50,7 +50,12 @@ class PackedTable extends BucketTable {
 
     /** Creates an empty table for the elements of a collection, with {@code prefixBytes} before each. */
     PackedTable(int prefixBytes) {
-        this(EntryFormat.ELEMENTS, 0, prefixBytes, 0);
+        this(prefixBytes, PageAllocator.MAX_PAGES);
+    }
+
+    /** Creates an empty table for the elements of a collection that has at most {@code maxPages} pages. */
+    PackedTable(int prefixBytes, int maxPages) {
+        this(EntryFormat.ELEMENTS, 0, prefixBytes, 0, maxPages);
     }
 
     /**
@@ -61,8 +66,12 @@ class PackedTable extends BucketTable {
      * @param tailBytes bytes at the end of an entry with the {@link #HAS_TAIL} flag
      */
     PackedTable(EntryFormat format, long seed, int prefixBytes, int tailBytes) {
+        this(format, seed, prefixBytes, tailBytes, PageAllocator.MAX_PAGES);
+    }
+
+    private PackedTable(EntryFormat format, long seed, int prefixBytes, int tailBytes, int maxPages) {
         super(format.bucketCells);
-        this.pages = new PageAllocator(format);
+        this.pages = new PageAllocator(format, maxPages);
         this.format = format;
         this.seed = seed;
         this.keyAt = format.prefixAt + prefixBytes;
@@ -227,11 +236,13 @@ class PackedTable extends BucketTable {
     }
 
     /**
-     * Adds an entry for a new key, with no flags and {@code valueBytes} of space for the value.
+     * Adds an entry for a new key, with no flags and {@code valueBytes} of space for the value. In a table of elements,
+     * other entries may move.
      *
      * @return the position; the caller must write the prefix and the value
      */
     final int add(byte[] buffer, int offset, int length, int valueBytes) {
+        widenIfDue();
         int position = pages.allocate(Math.addExact(valueAt(length), valueBytes));
         int hash = ByteHash.hash(buffer, offset, length, seed);
         byte[] page = pages.page(position);
@@ -257,7 +268,7 @@ class PackedTable extends BucketTable {
 
     /**
      * Resizes an entry, and adds or removes its tail. Preserves the prefix, the key, an existing tail and as much of
-     * the value as fits.
+     * the value as fits. In a table of elements, other entries may move.
      *
      * @return the new position
      */
@@ -266,6 +277,11 @@ class PackedTable extends BucketTable {
         bytes = Math.addExact(bytes, hasTail ? tailBytes : 0);
         int length = pages.lengthBytes(position);
         boolean fits = bytes <= length && length <= 2 * bytes + SLACK_BYTES;
+        if (!fits && pages.needsWidening()) {
+            byte[] key = key(position);
+            widenIfDue();
+            return resize(find(key, 0, key.length), valueBytes, hasTail);
+        }
         int to = fits ? position : move(position, bytes, hasTail);
         if (hasTail(to) != hasTail) {
             page(to)[pages.offset(to) + FLAGS_AT] ^= HAS_TAIL;
@@ -363,27 +379,39 @@ class PackedTable extends BucketTable {
             if (compactionCursor == NONE) {
                 return false;
             }
-            int next = pages.next(compactionCursor);
-            boolean used = pages.withdraw(compactionCursor);
-            if (used && !relocate(compactionCursor)) {
+            try {
+                left -= evacuateBlock() ? FREE_BLOCKS_PER_STEP : 1;
+            } catch (TableFullError full) {
                 return false;
-            }
-            left -= used ? FREE_BLOCKS_PER_STEP : 1;
-            compactionCursor = next;
-            if (next == NONE) {
-                pages.finishEvacuation();
             }
         }
         return true;
     }
 
-    /** Moves an entry to a new block. Returns false if the table is full. */
-    private boolean relocate(int position) {
-        try {
-            move(position, pages.lengthBytes(position), hasTail(position));
-            return true;
-        } catch (TableFullError full) {
-            return false;
+    /** Widens pages until a block can be allocated. The content of the table is unchanged, even after an error. */
+    private void widenIfDue() {
+        while (pages.needsWidening()) {
+            if (compactionCursor == NONE) {
+                compactionCursor = pages.beginWidening();
+            }
+            while (compactionCursor != NONE) {
+                evacuateBlock();
+            }
         }
+    }
+
+    /** Evacuates the block at {@link #compactionCursor} and advances it. Returns true if an entry has moved. */
+    private boolean evacuateBlock() {
+        int position = compactionCursor;
+        int next = pages.next(position);
+        boolean used = pages.withdraw(position);
+        if (used) {
+            move(position, pages.lengthBytes(position), hasTail(position));
+        }
+        compactionCursor = next;
+        if (next == NONE) {
+            pages.finishEvacuation();
+        }
+        return used;
     }
 }

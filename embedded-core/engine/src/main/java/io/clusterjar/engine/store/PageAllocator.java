@@ -8,8 +8,8 @@ import java.util.Arrays;
  * An allocator for many small blocks in large byte arrays (pages). The garbage collector sees only a few arrays without
  * references.
  *
- * <p>A block is identified by its position: the page number and the offset in units of the {@link EntryFormat}'s
- * alignment. The allocator owns the length field at the start of each block:
+ * <p>A block is identified by its position: the page number and the offset in units of the page's alignment. The
+ * allocator owns the length field at the start of each block:
  *
  * <pre>
  *   0            1            2          4      8          12
@@ -18,14 +18,22 @@ import java.util.Arrays;
  *   | 255        | length in bytes       | next | previous |      free; in the list of its size class
  * </pre>
  *
- * <p>The first page starts small and grows by half at a time. Each further page has a sixteenth of the total capacity, between 128 KB and
- * 2 MB (1 MB for elements). G1 does not move arrays larger than half a region, which covers 2 MB pages in heaps of up to 4 GB, but copies
- * smaller ones once or twice. Larger pages would cause noticeable pauses when the memory is new to the process: 4 MB
- * took 2.6 ms on a small virtual machine.
+ * <p>The first page starts small and grows by half at a time. Each further page has a sixteenth of the total capacity,
+ * between 128 KB and 2 MB (1 MB if narrow). G1 does not move arrays larger than half a region, which covers 2 MB pages
+ * in heaps of up to 4 GB, but copies smaller ones once or twice. Larger pages would cause noticeable pauses when the
+ * memory is new to the process: 4 MB took 2.6 ms on a small virtual machine.
  *
- * <p>A block longer than about a 128th of the total capacity, between 16 KB and 256 KB, gets a dedicated page and the length
- * field 0. Free blocks are reused or split. The owner can
- * evacuate sparse pages; see {@link #beginEvacuation}. Not thread-safe.
+ * <p>A block longer than about a 128th of the total capacity, between 16 KB and 256 KB, gets a dedicated page and the
+ * length field 0. Free blocks are reused or split. The owner can evacuate sparse pages; see {@link #beginEvacuation}.
+ *
+ * <p>Narrow pages waste less memory on alignment, but hold only 16 GB in total. When the page numbers run out, the
+ * owner evacuates the last narrow page, and its number becomes that of a wide page; see {@link #beginWidening}. Wide
+ * pages hold 32 GB. Not thread-safe.
+ *
+ * <pre>
+ *   page number   0                               narrowPages                   maxPages
+ *                 | narrow: units of 4 bytes ...  | wide: units of 8 bytes ...  |
+ * </pre>
  */
 final class PageAllocator {
     static final int NONE = 0;
@@ -39,9 +47,14 @@ final class PageAllocator {
     /** A new page has the total capacity divided by this. */
     private static final int GROWTH_DIVISOR = 16;
 
+    private static final int NARROW_UNIT_BITS = 2;
+    private static final int WIDE_UNIT_BITS = 3;
+    /** Widening keeps this many page numbers unused, because an evacuation takes pages before it releases one. */
+    private static final int SPARE_PAGES = 4;
+
     private static final int OFFSET_BITS = 18;
     private static final int OFFSET_MASK = (1 << OFFSET_BITS) - 1;
-    private static final int MAX_PAGES = 1 << Integer.SIZE - OFFSET_BITS;
+    static final int MAX_PAGES = 1 << Integer.SIZE - OFFSET_BITS;
     private static final int FIRST_PAGE_BYTES = 64;
 
     /** A block longer than the total capacity divided by this gets a dedicated page. */
@@ -60,7 +73,6 @@ final class PageAllocator {
     private static final int[] NO_INTS = {};
 
     private final EntryFormat format;
-    private final int unitBits;
     private final int maxPages;
     private final ArrayPreallocator<byte[]> preallocator = ArrayPreallocator.ofBytes();
     private byte[][] pages = {};
@@ -68,6 +80,8 @@ final class PageAllocator {
     private int[] used = NO_INTS;
 
     private int count;
+    /** Pages with a lower number are narrow. Always 0 for keys, so checkpoints do not contain it. */
+    private int narrowPages;
     /** Numbers of released pages, for reuse. */
     private int[] releasedPages = NO_INTS;
 
@@ -82,15 +96,11 @@ final class PageAllocator {
     private long capacityBytes;
     private long usedBytes;
 
-    /** Creates an allocator for up to {@value #MAX_PAGES} pages, about 4 GB if all are dedicated pages of 256 KB. */
-    PageAllocator(EntryFormat format) {
-        this(format, MAX_PAGES);
-    }
-
+    /** Creates an allocator. {@value #MAX_PAGES} pages hold about 4 GB if all are dedicated pages of 256 KB. */
     PageAllocator(EntryFormat format, int maxPages) {
         this.format = format;
-        this.unitBits = format.unitBits;
         this.maxPages = maxPages;
+        this.narrowPages = format == EntryFormat.KEYS ? 0 : maxPages;
     }
 
     void preallocateIn(Memory memory) {
@@ -103,11 +113,15 @@ final class PageAllocator {
     }
 
     int offset(int position) {
-        return (position & OFFSET_MASK) << unitBits;
+        return (position & OFFSET_MASK) << unitBits(position >>> OFFSET_BITS);
+    }
+
+    private int unitBits(int number) {
+        return number < narrowPages ? NARROW_UNIT_BITS : WIDE_UNIT_BITS;
     }
 
     private int position(int number, int offset) {
-        return number << OFFSET_BITS | offset >>> unitBits;
+        return number << OFFSET_BITS | offset >>> unitBits(number);
     }
 
     /** Returns the length of a block in use, which may exceed the requested length. */
@@ -120,14 +134,14 @@ final class PageAllocator {
     private int storedLength(byte[] page, int at) {
         int first = page[at] & 0xff;
         return format == EntryFormat.KEYS
-                ? (first << Byte.SIZE | page[at + 1] & 0xff) << unitBits
+                ? (first << Byte.SIZE | page[at + 1] & 0xff) << WIDE_UNIT_BITS
                 : SizeClasses.bytes(first);
     }
 
     private void storeLength(byte[] page, int at, int bytes) {
         if (format == EntryFormat.KEYS) {
-            page[at] = (byte) (bytes >>> unitBits + Byte.SIZE);
-            page[at + 1] = (byte) (bytes >>> unitBits);
+            page[at] = (byte) (bytes >>> WIDE_UNIT_BITS + Byte.SIZE);
+            page[at + 1] = (byte) (bytes >>> WIDE_UNIT_BITS);
         } else {
             page[at] = (byte) SizeClasses.floor(bytes);
         }
@@ -147,7 +161,7 @@ final class PageAllocator {
 
     /** Allocates a block of at least {@code minBytes} and returns its position. Its content is undefined. */
     int allocate(int minBytes) {
-        int unitMask = (1 << unitBits) - 1;
+        int unitMask = (1 << unitBits(maxPages - 1)) - 1; // the block must fit the alignment of any page
         int bytes = Math.addExact(Math.max(FREE_HEADER_BYTES, minBytes), unitMask) & ~unitMask;
         if (bytes > SHORT_BYTES && bytes > maxSharedBytes()) {
             return allocateDedicated(bytes);
@@ -186,7 +200,7 @@ final class PageAllocator {
         int rest = freeLength(position) - bytes;
         unlink(position, sizeClass);
         if (rest > 0) {
-            addFree(position + (bytes >>> unitBits), rest);
+            addFree(position + (bytes >>> unitBits(position >>> OFFSET_BITS)), rest);
         }
         return markUsed(position, bytes);
     }
@@ -204,7 +218,7 @@ final class PageAllocator {
         int bytes = lengthBytes(position);
         used[number] -= bytes;
         usedBytes -= bytes;
-        if (storedLength(pages[number], offset(position)) == 0) {
+        if (isDedicated(position)) {
             release(number);
         } else {
             addFree(position, bytes);
@@ -243,21 +257,25 @@ final class PageAllocator {
         boolean first = count == 0;
         int length = first ? Math.max(FIRST_PAGE_BYTES, powerOfTwo(firstOffset(0) + bytes)) : nextPageBytes();
         int number = add(preallocator.take(length));
-        preallocator.preallocate(nextPageBytes());
         if (!first && top < pages[currentPage].length) { // free the rest of the previous page
             addFree(position(currentPage, top), pages[currentPage].length - top);
         }
         currentPage = number;
         top = firstOffset(number);
+        preallocator.preallocate(nextPageBytes());
     }
 
     /** Returns the offset of a page's first block. No block has position 0, which is {@link #NONE}. */
     private int firstOffset(int number) {
-        return number == 0 ? 1 << unitBits : 0;
+        return number == 0 ? 1 << unitBits(0) : 0;
     }
 
     private int nextPageBytes() {
-        long share = Math.min(1 << OFFSET_BITS + unitBits, Math.max(MIN_PAGE_BYTES, capacityBytes / GROWTH_DIVISOR));
+        int unitBits = unitBits(releasedCount == 0 ? Math.min(count, maxPages - 1) : releasedPages[releasedCount - 1]);
+        int maxBytes = 1 << OFFSET_BITS + unitBits;
+        boolean isWidened = narrowPages > 0 && unitBits == WIDE_UNIT_BITS; // it must hold any narrow page's blocks
+        long share =
+                isWidened ? maxBytes : Math.min(maxBytes, Math.max(MIN_PAGE_BYTES, capacityBytes / GROWTH_DIVISOR));
         return (int) Long.highestOneBit(share) - ARRAY_HEADER_BYTES;
     }
 
@@ -408,12 +426,41 @@ final class PageAllocator {
                 maxUnused = unused;
             }
         }
-        if (sparsest < 0) {
+        return sparsest < 0 ? NONE : evacuate(sparsest);
+    }
+
+    /** Returns true if the owner must widen pages before it allocates a block. The first page stays narrow. */
+    boolean needsWidening() {
+        return count - releasedCount > maxPages - SPARE_PAGES && narrowPages > 1;
+    }
+
+    /**
+     * Starts evacuating the last narrow page, like {@link #beginEvacuation}. Its number is wide afterwards.
+     *
+     * @return the position of the page's first block, or {@link #NONE} if the page was widened without moving a block
+     */
+    int beginWidening() {
+        // These arrays must not grow during a move, which an OutOfMemoryError would leave half done.
+        freeLists = atLeast(freeLists, SizeClasses.floor(1 << OFFSET_BITS + NARROW_UNIT_BITS));
+        releasedPages = atLeast(releasedPages, maxPages);
+        int number = narrowPages - 1;
+        if (number == currentPage) {
+            openPage(0);
+        } else if (number >= count || pages[number].length == 0 || isDedicated(number << OFFSET_BITS)) {
+            narrowPages--;
             return NONE;
         }
-        evacuatingPage = sparsest;
+        return evacuate(number);
+    }
+
+    private static int[] atLeast(int[] array, int length) {
+        return array.length < length ? Arrays.copyOf(array, length) : array;
+    }
+
+    private int evacuate(int number) {
+        evacuatingPage = number;
         withdrawn = -1;
-        return sparsest << OFFSET_BITS;
+        return number << OFFSET_BITS;
     }
 
     /**
@@ -435,6 +482,10 @@ final class PageAllocator {
         return next >= page(position).length ? NONE : position(position >>> OFFSET_BITS, next);
     }
 
+    private boolean isDedicated(int position) {
+        return storedLength(page(position), offset(position)) == 0;
+    }
+
     private boolean isFree(int position) {
         return page(position)[offset(position)] == (byte) FREE;
     }
@@ -445,6 +496,9 @@ final class PageAllocator {
             throw new IllegalStateException(used[evacuatingPage] + " bytes are in use");
         }
         release(evacuatingPage);
+        if (evacuatingPage == narrowPages - 1) {
+            narrowPages--;
+        }
         evacuatingPage = -1;
     }
 }

@@ -11,7 +11,11 @@ final class SortedSetTable extends PackedTable {
     private final ScoreTree order = new ScoreTree(this);
 
     SortedSetTable() {
-        super(Double.BYTES);
+        this(PageAllocator.MAX_PAGES);
+    }
+
+    SortedSetTable(int maxPages) {
+        super(Double.BYTES, maxPages);
     }
 
     ScoreTree order() {

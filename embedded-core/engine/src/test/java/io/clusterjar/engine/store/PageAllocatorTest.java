@@ -18,7 +18,7 @@ class PageAllocatorTest {
     @ParameterizedTest
     @EnumSource
     void shouldSharePagesUpToTheLargestSizeClassWhenTheTableIsLarge(EntryFormat format) {
-        PageAllocator large = new PageAllocator(format);
+        PageAllocator large = new PageAllocator(format, PageAllocator.MAX_PAGES);
         large.allocate(32 << 20);
         int longest = large.allocate(SizeClasses.MAX_BYTES);
         int following = large.allocate(SizeClasses.MAX_BYTES);
@@ -30,7 +30,7 @@ class PageAllocatorTest {
         assertThat(large.allocate(SizeClasses.MAX_BYTES - 1)).isEqualTo(longest);
 
         int dedicated = large.allocate(SizeClasses.MAX_BYTES + 1);
-        assertThat(large.page(dedicated)).hasSize(SizeClasses.MAX_BYTES + (1 << format.unitBits));
+        assertThat(large.page(dedicated)).hasSize(SizeClasses.MAX_BYTES + (format == EntryFormat.KEYS ? 8 : 4));
     }
 
     @Test
