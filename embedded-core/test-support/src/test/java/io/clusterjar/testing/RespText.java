@@ -3,17 +3,11 @@ package io.clusterjar.testing;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** Converts requests and replies to and from readable text, for test tables and failure messages. */
 public final class RespText {
-    private final String reply;
-    private int at;
-
-    private RespText(String reply) {
-        this.reply = reply;
-    }
+    private RespText() {}
 
     /** Formats a reply on one line, escaping line ends and unprintable bytes. */
     public static String show(byte[] reply) {
@@ -37,11 +31,6 @@ public final class RespText {
         return text.toString();
     }
 
-    /** Formats a reply like {@link #show}, with the elements of every aggregate sorted. */
-    public static String showSorted(byte[] reply) {
-        return show(new RespText(latin(reply)).sorted().getBytes(StandardCharsets.ISO_8859_1));
-    }
-
     /** Returns the bulk strings of an array and ignores its other elements. */
     public static byte[][] bulkStrings(byte[] array) {
         String text = latin(array);
@@ -58,32 +47,6 @@ public final class RespText {
             }
         }
         return args.toArray(byte[][]::new);
-    }
-
-    private String sorted() {
-        int start = at;
-        int lineEnd = reply.indexOf("\r\n", at) + 2;
-        char type = reply.charAt(at);
-        at = lineEnd;
-        switch (type) {
-            case '$', '=' -> {
-                int length = Integer.parseInt(reply.substring(start + 1, lineEnd - 2));
-                at += length < 0 ? 0 : length + 2;
-                return reply.substring(start, at);
-            }
-            case '*', '~', '>', '%' -> {
-                int count = Integer.parseInt(reply.substring(start + 1, lineEnd - 2)) * (type == '%' ? 2 : 1);
-                List<String> parts = new ArrayList<>();
-                for (int i = 0; i < count; i++) {
-                    parts.add(sorted());
-                }
-                Collections.sort(parts);
-                return reply.substring(start, lineEnd) + String.join("", parts);
-            }
-            default -> {
-                return reply.substring(start, lineEnd);
-            }
-        }
     }
 
     /** Splits a line like {@code redis-cli}, with quotes and, within double quotes, {@code \n \r \t \xHH}. */

@@ -7,6 +7,7 @@ import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
+import io.clusterjar.testing.replay.ReplyOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  *
  * <pre>
  *   # a comment
- *   ~ KEYS *          elements of arrays, sets and maps may be in any order
+ *   ~ KEYS *          the order that {@link ReplyOrder} ignores may differ
  *   ? RANDOMKEY       sent to both, but the replies are not compared
  *   {@literal @}FLUSH            empties both keyspaces
  * </pre>
@@ -98,7 +99,7 @@ public final class ReplyComparison implements AutoCloseable {
         boolean marked = mark == '~' || mark == '?';
         byte[][] args = RespText.splitArgs(expandTimes(marked ? line.substring(1) : line));
         switch (mark) {
-            case '~' -> recordDifference(RespText::showSorted, args);
+            case '~' -> recordDifference(reply -> ReplyOrder.show(args, reply), args);
             case '?' -> sendToBoth(args);
             default -> recordDifference(RespText::show, args);
         }

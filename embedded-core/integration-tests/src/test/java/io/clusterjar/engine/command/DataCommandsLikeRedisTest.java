@@ -151,9 +151,9 @@ class DataCommandsLikeRedisTest {
         byte[][] args = request.stream()
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toArray(byte[][]::new);
-        softly.assertThat(RespText.showSorted(embeddedClient.call(args)))
+        softly.assertThat(RespText.show(embeddedClient.call(args)))
                 .as("%s", request)
-                .isEqualTo(RespText.showSorted(realClient.call(args)));
+                .isEqualTo(RespText.show(realClient.call(args)));
     }
 
     /** Returns requests of minimal and greater length, and with invalid key counts. */

@@ -4,7 +4,7 @@ package io.clusterjar.engine.fuzz;
 enum Comparison {
     /** Byte for byte. */
     EXACT,
-    /** The elements of arrays, sets and maps may be in any order. */
+    /** The order that the command leaves unspecified may differ; see {@code ReplyOrder}. */
     UNORDERED,
     /** Like {@link #UNORDERED}, but exact in episodes in which every collection has a packed encoding. */
     PACKED,

@@ -2,6 +2,7 @@ package io.clusterjar.engine.fuzz;
 
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.RespText;
+import io.clusterjar.testing.replay.ReplyOrder;
 import java.util.List;
 import java.util.Locale;
 
@@ -32,7 +33,7 @@ final class DifferencesOf70 {
         String command = Bytes.text(step.args()[0]).toUpperCase(Locale.ROOT);
         boolean anyOrder = step.check() == Comparison.UNORDERED || step.check() == Comparison.PACKED;
         return (returnsScores(command)
-                        && (anyOrder ? sameNumbersInAnyOrder(real, embedded) : sameNumbers(real, embedded)))
+                        && (anyOrder ? sameNumbersInAnyOrder(step, real, embedded) : sameNumbers(real, embedded)))
                 || tolerates(command, RespText.show(real), RespText.show(embedded));
     }
 
@@ -126,23 +127,8 @@ final class DifferencesOf70 {
         return same;
     }
 
-    private static boolean sameNumbersInAnyOrder(byte[] real, byte[] embedded) {
-        return numbersInOrder(real).equals(numbersInOrder(embedded));
-    }
-
-    private static List<String> numbersInOrder(byte[] reply) {
-        List<String> parts = Replies.parts(reply);
-        parts.replaceAll(part -> part.matches("[$,][-+0-9.e]{5,}") ? number(part) : part);
-        parts.sort(null);
-        return parts;
-    }
-
-    private static String number(String part) {
-        try {
-            return part.charAt(0) + Double.toString(Double.parseDouble(part.substring(1)));
-        } catch (NumberFormatException e) {
-            return part;
-        }
+    private static boolean sameNumbersInAnyOrder(Step step, byte[] real, byte[] embedded) {
+        return sameNumbers(ReplyOrder.sorted(step.args(), real), ReplyOrder.sorted(step.args(), embedded));
     }
 
     private static boolean sameNumber(String real, String embedded) {

@@ -4,6 +4,7 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespText;
+import io.clusterjar.testing.replay.ReplyOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -220,8 +221,10 @@ final class DifferentialRunner implements AutoCloseable {
         boolean same = digest.equals(Bytes.text(embeddedSide.control().call("DEBUG DIGEST")));
         byte[] keys = realSide.control().call("KEYS *");
         byte[] embeddedKeys = embeddedSide.control().call("KEYS *");
-        if (!RespText.showSorted(keys).equals(RespText.showSorted(embeddedKeys))) {
-            return new Difference(index, "KEYS *", RespText.showSorted(keys), RespText.showSorted(embeddedKeys));
+        byte[][] request = RespText.splitArgs("KEYS *");
+        if (!ReplyOrder.show(request, keys).equals(ReplyOrder.show(request, embeddedKeys))) {
+            return new Difference(
+                    index, "KEYS *", ReplyOrder.show(request, keys), ReplyOrder.show(request, embeddedKeys));
         }
         boolean hasVectorSet = false;
         for (byte[] key : RespText.bulkStrings(keys)) {

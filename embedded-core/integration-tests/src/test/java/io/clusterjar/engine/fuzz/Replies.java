@@ -1,7 +1,7 @@
 package io.clusterjar.engine.fuzz;
 
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.testing.RespText;
+import io.clusterjar.testing.replay.ReplyOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -45,12 +45,16 @@ final class Replies {
         }
         return switch (step.check()) {
             case EXACT -> false;
-            case PACKED -> !episode.packed() && RespText.showSorted(real).equals(RespText.showSorted(embedded));
-            case UNORDERED -> RespText.showSorted(real).equals(RespText.showSorted(embedded));
+            case PACKED -> !episode.packed() && sameInAnyOrder(step, real, embedded);
+            case UNORDERED -> sameInAnyOrder(step, real, embedded);
             case TIME -> near(real, embedded);
-            case RANDOM -> sameShape(real, embedded) && (!source.isOf(step) || comesFrom(source.reply, embedded));
+            case RANDOM -> sameShape(real, embedded) && (!source.isOf(step) || comesFrom(step, source.reply, embedded));
             case NONE -> true;
         };
+    }
+
+    private static boolean sameInAnyOrder(Step step, byte[] real, byte[] embedded) {
+        return Arrays.equals(ReplyOrder.sorted(step.args(), real), ReplyOrder.sorted(step.args(), embedded));
     }
 
     private static boolean near(byte[] real, byte[] embedded) {
@@ -100,9 +104,19 @@ final class Replies {
         return same;
     }
 
-    /** Returns true if every bulk string of {@code reply} occurs in {@code source}. */
-    private static boolean comesFrom(byte[] source, byte[] reply) {
-        Set<String> candidates = new HashSet<>(parts(source));
-        return parts(reply).stream().filter(part -> part.startsWith("$")).allMatch(candidates::contains);
+    /** Returns true if every bulk string of {@code reply} occurs in {@code source}, and each value with its field. */
+    static boolean comesFrom(Step step, byte[] source, byte[] reply) {
+        int width = Bytes.text(step.args()[step.args().length - 1]).equals("WITHVALUES") ? 2 : 1;
+        return groups(source, width).containsAll(groups(reply, width));
+    }
+
+    private static Set<List<String>> groups(byte[] reply, int width) {
+        List<String> strings =
+                parts(reply).stream().filter(part -> part.startsWith("$")).toList();
+        Set<List<String>> groups = new HashSet<>();
+        for (int at = 0; at < strings.size(); at += width) {
+            groups.add(strings.subList(at, Math.min(strings.size(), at + width)));
+        }
+        return groups;
     }
 }

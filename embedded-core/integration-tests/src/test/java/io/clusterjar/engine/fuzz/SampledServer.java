@@ -51,7 +51,8 @@ final class SampledServer implements AutoCloseable {
         IdentityHashMap<Step, Outcome> outcomes = new IdentityHashMap<>();
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
-            Outcome outcome = new Outcome(resp2.get(i), resp3.get(i), tolerances(step, resp2.get(i), packed));
+            List<String> request = Arrays.stream(step.args()).map(Bytes::text).toList();
+            Outcome outcome = Outcome.of(request, resp2.get(i), resp3.get(i), tolerances(step, resp2.get(i), packed));
             boolean tooLong =
                     outcome.resp2().length() > MAX_REPLY_BYTES && info(step).contains("+readonly");
             // The length of a partial SCAN depends on the hash seed.

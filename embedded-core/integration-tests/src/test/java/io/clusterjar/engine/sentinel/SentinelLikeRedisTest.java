@@ -9,6 +9,7 @@ import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
 import io.clusterjar.testing.SentinelWaits;
+import io.clusterjar.testing.replay.ReplyOrder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,7 +65,8 @@ class SentinelLikeRedisTest {
                         (inAnyOrder ? line.substring(1) : line).replace("PORT", Integer.toString(master.port())));
                 List<String> replies = new ArrayList<>();
                 for (RespClient sentinel : all) {
-                    replies.add(masked(sentinel.call(args), inAnyOrder));
+                    byte[] reply = sentinel.call(args);
+                    replies.add(inAnyOrder ? ReplyOrder.show(args, reply) : masked(reply));
                 }
                 softly.assertThat(replies.get(0)).as(line).isEqualTo(replies.get(1));
             }
@@ -92,12 +94,11 @@ class SentinelLikeRedisTest {
                 .toList();
     }
 
-    private static String masked(byte[] reply, boolean inAnyOrder) {
-        String text = new String(reply, StandardCharsets.ISO_8859_1)
+    private static String masked(byte[] reply) {
+        return new String(reply, StandardCharsets.ISO_8859_1)
                 .replaceAll(VOLATILE_FIELDS, "$1?\r\n")
                 .replace("$19\r\nmaster,disconnected", "$6\r\nmaster") // transient, after the password was set
                 .replaceAll("[0-9a-f]{40}", "<id>");
-        return inAnyOrder ? RespText.showSorted(reply) : text;
     }
 
     private static List<String> conversation() throws IOException {

@@ -10,6 +10,7 @@ import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
+import io.clusterjar.testing.replay.ReplyOrder;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -130,8 +131,9 @@ class TlsLikeRedisTest {
                     for (Map.Entry<String, String> name : names.entrySet()) {
                         line = line.replace(name.getKey(), name.getValue());
                     }
-                    byte[] reply = client.call(RespText.splitArgs(line));
-                    result = line.contains("*") ? RespText.showSorted(reply) : RespText.show(reply);
+                    byte[][] args = RespText.splitArgs(line);
+                    byte[] reply = client.call(args);
+                    result = line.contains("*") ? ReplyOrder.show(args, reply) : RespText.show(reply);
                 }
                 for (Map.Entry<String, String> name : names.entrySet()) {
                     result = result.replace(name.getValue(), name.getKey());

@@ -19,20 +19,21 @@ public final class RecordingWriter {
     private final StringBuilder text = new StringBuilder();
     private final int serverCount;
 
-    /**
-     * The raw replies of one server to one request. The constructor removes what the tolerances ignore, so that it
-     * cannot differ between two recordings: it sorts unordered replies, and replaces ignored values with 1.
-     */
+    /** The raw replies of one server to one request. */
     public record Outcome(String resp2, String resp3, Set<Tolerance> tolerances) {
-        public Outcome {
-            resp2 = canonical(resp2, tolerances);
-            resp3 = canonical(resp3, tolerances);
+        /**
+         * Removes what the tolerances ignore, so that it cannot differ between two recordings: sorts unordered replies,
+         * and replaces ignored values with 1.
+         */
+        public static Outcome of(List<String> request, String resp2, String resp3, Set<Tolerance> tolerances) {
+            return new Outcome(
+                    canonical(request, resp2, tolerances), canonical(request, resp3, tolerances), tolerances);
         }
 
-        private static String canonical(String raw, Set<Tolerance> tolerances) {
+        private static String canonical(List<String> request, String raw, Set<Tolerance> tolerances) {
             return tolerances.isEmpty()
                     ? raw
-                    : ReplyTree.parse(raw).masked(tolerances).encode(tolerances.contains(Tolerance.UNORDERED));
+                    : ReplyTree.parse(raw).relax(request, tolerances).encode();
         }
     }
 
@@ -53,7 +54,7 @@ public final class RecordingWriter {
         outcomes.forEach((server, outcome) ->
                 servers.computeIfAbsent(outcome, any -> new ArrayList<>()).add(server.name()));
         servers.forEach((outcome, names) -> {
-            line('>', request.stream().map(RecordingWriter::quote).collect(Collectors.joining(",", "[", "]")));
+            line('>', quote(request));
             if (names.size() < serverCount) {
                 line('@', String.join(" ", names));
             }
@@ -71,7 +72,11 @@ public final class RecordingWriter {
         text.append(mark).append(' ').append(content).append('\n');
     }
 
-    private static String quote(String latin1) {
+    static String quote(List<String> strings) {
+        return strings.stream().map(RecordingWriter::quote).collect(Collectors.joining(",", "[", "]"));
+    }
+
+    static String quote(String latin1) {
         StringBuilder json = new StringBuilder("\"");
         for (int i = 0; i < latin1.length(); i++) {
             char c = latin1.charAt(i);

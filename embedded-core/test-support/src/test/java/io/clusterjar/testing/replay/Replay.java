@@ -19,7 +19,8 @@ import org.junit.jupiter.api.DynamicTest;
 /**
  * Replays {@link Recording}s in RESP2 and RESP3 against a standalone server on loopback, which it empties. A recording
  * fails if a reply, a propagated command or a notification differs, unless the request is one of its
- * {@link AcceptedDifferences}. It also fails if an accepted difference does not occur.
+ * {@link AcceptedDifferences}. It also fails if an accepted difference does not occur or does not match its
+ * {@link Pin}. {@code -Dclusterjar.test.write=true} rewrites the pins.
  *
  * <p>System properties narrow a run:
  *
@@ -50,7 +51,8 @@ public final class Replay {
         return recordings(directory).stream()
                 .map(file -> Recording.read(file).of(server))
                 .filter(recording -> !recording.steps().isEmpty())
-                .map(recording -> dynamicTest(name(recording.file()), () -> assertMatches(port, recording, true)))
+                .map(recording ->
+                        dynamicTest(name(recording.file()), () -> assertMatches(port, recording, true, writesPins())))
                 .toList();
     }
 
@@ -87,10 +89,19 @@ public final class Replay {
 
     /** Replays one recording. */
     public static void assertMatches(int port, Path file) {
-        assertMatches(port, Recording.read(file), false);
+        assertMatches(port, file, writesPins());
     }
 
-    private static void assertMatches(int port, Recording recording, boolean pipelined) {
+    /** Replays one recording, and rewrites its pins if {@code writePins} is true. */
+    public static void assertMatches(int port, Path file, boolean writePins) {
+        assertMatches(port, Recording.read(file), false, writePins);
+    }
+
+    private static boolean writesPins() {
+        return Boolean.getBoolean("clusterjar.test.write");
+    }
+
+    private static void assertMatches(int port, Recording recording, boolean pipelined, boolean writePins) {
         String wanted = System.getProperty("replay.scenario", "");
         Path file = recording.file();
         ReplayResult result = new ReplayResult(file);
@@ -104,6 +115,9 @@ public final class Replay {
         }
         if (result.replies() == 0 && wanted.isEmpty()) {
             throw new AssertionError(file + " has no requests");
+        }
+        if (writePins) {
+            result.writePins();
         }
         List<String> problems = result.problems(Integer.getInteger("replay.show", DEFAULT_SHOWN), wanted.isEmpty());
         if (!problems.isEmpty()) {

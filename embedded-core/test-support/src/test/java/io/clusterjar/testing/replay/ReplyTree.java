@@ -1,7 +1,6 @@
 package io.clusterjar.testing.replay;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -23,29 +22,45 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?((\\d+\\.?\\d*|\\.\\d+)(e[-+]?\\d+)?|inf|infinity|nan)", Pattern.CASE_INSENSITIVE);
 
-    /** Compares two raw replies. */
-    static boolean matches(String expected, String actual, Set<Tolerance> tolerances) {
+    /** Compares two raw replies to a request. */
+    static boolean matches(List<String> request, String expected, String actual, Set<Tolerance> tolerances) {
         if (expected.equals(actual) || tolerances.isEmpty()) {
             return expected.equals(actual);
         }
-        ReplyTree first = parse(expected).relax(tolerances);
-        ReplyTree second = parse(actual).relax(tolerances);
-        return tolerances.contains(Tolerance.APPROXIMATE) ? first.isNear(second) : first.equals(second);
+        ReplyTree first = parse(expected).relax(request, tolerances);
+        ReplyTree second = parse(actual).relax(request, tolerances);
+        boolean estimatesIntegers = request.get(0).toUpperCase(Locale.ROOT).startsWith("TDIGEST.");
+        return tolerances.contains(Tolerance.APPROXIMATE)
+                ? first.isNear(second, estimatesIntegers)
+                : first.equals(second);
     }
 
     static ReplyTree parse(String raw) {
         return new Parser(raw).next();
     }
 
-    private ReplyTree relax(Set<Tolerance> tolerances) {
-        ReplyTree tree = masked(tolerances);
-        return tolerances.contains(Tolerance.UNORDERED) ? tree.sorted() : tree;
+    /** Returns the children, or none if the reply is not an aggregate. */
+    List<ReplyTree> items() {
+        return children == null ? List.of() : children;
     }
 
-    /** Replaces the values that the tolerances ignore with 1. */
-    ReplyTree masked(Set<Tolerance> tolerances) {
+    boolean isMap() {
+        return kind.equals("%");
+    }
+
+    ReplyTree withItems(List<ReplyTree> items) {
+        return new ReplyTree(kind, text, items);
+    }
+
+    ReplyTree withText(String other) {
+        return new ReplyTree(kind, other, children);
+    }
+
+    /** Replaces the values that the tolerances ignore with 1, and sorts what may be in any order. */
+    ReplyTree relax(List<String> request, Set<Tolerance> tolerances) {
         boolean keepNames = !tolerances.contains(Tolerance.TYPES);
-        return keepNames && !tolerances.contains(Tolerance.SHAPE) ? this : shape(keepNames);
+        ReplyTree tree = keepNames && !tolerances.contains(Tolerance.SHAPE) ? this : shape(keepNames);
+        return tolerances.contains(Tolerance.UNORDERED) ? ReplyOrder.sorted(request, tree) : tree;
     }
 
     private ReplyTree shape(boolean keepNames) {
@@ -71,45 +86,7 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
         return (kind.equals("+") || kind.equals("$")) && !NUMBER.matcher(text).matches();
     }
 
-    private ReplyTree sorted() {
-        if (children == null) {
-            return text.stripLeading().startsWith("{") ? new ReplyTree(kind, sortMembers(text), null) : this;
-        }
-        List<ReplyTree> items =
-                new ArrayList<>(children.stream().map(ReplyTree::sorted).toList());
-        if (!kind.equals(PAIR)) {
-            items.sort(Comparator.comparing((ReplyTree item) -> item.shape(true).toString())
-                    .thenComparing(ReplyTree::toString));
-        }
-        return new ReplyTree(kind, "", items);
-    }
-
-    /** Returns the length and the sorted top-level members of a JSON object, or the text if it is none. */
-    private static String sortMembers(String json) {
-        List<String> members = new ArrayList<>();
-        int start = json.indexOf('{') + 1;
-        int depth = 0;
-        boolean quoted = false;
-        for (int at = start; at < json.length(); at++) {
-            char c = json.charAt(at);
-            if (quoted) {
-                at += c == '\\' ? 1 : 0;
-                quoted = c != '"';
-            } else if (depth == 0 && (c == ',' || c == '}')) {
-                members.add(json.substring(start, at).strip());
-                start = at + 1;
-                if (c == '}' && json.substring(start).isBlank()) {
-                    return json.length() + " " + members.stream().sorted().toList();
-                }
-            } else {
-                quoted = c == '"';
-                depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
-            }
-        }
-        return json;
-    }
-
-    private boolean isNear(ReplyTree other) {
+    private boolean isNear(ReplyTree other, boolean estimatesIntegers) {
         List<ReplyTree> items = children;
         List<ReplyTree> others = other.children;
         if (!kind.equals(other.kind)) {
@@ -118,7 +95,10 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
         if (items != null && others != null) {
             return items.size() == others.size()
                     && IntStream.range(0, items.size())
-                            .allMatch(i -> items.get(i).isNear(others.get(i)));
+                            .allMatch(i -> items.get(i).isNear(others.get(i), estimatesIntegers));
+        }
+        if (kind.equals(":") && !estimatesIntegers) {
+            return text.equals(other.text);
         }
         double x = number();
         double y = other.number();
@@ -135,18 +115,14 @@ record ReplyTree(String kind, String text, @Nullable List<ReplyTree> children) {
         return Double.parseDouble(lower.replaceFirst("inf.*", "Infinity"));
     }
 
-    /** Returns the raw reply, optionally with the elements of each aggregate in lexicographic order. */
-    String encode(boolean sort) {
+    /** Returns the raw reply. */
+    String encode() {
         if (children == null) {
             boolean blob = kind.length() == 1 && "$=!".contains(kind);
             return kind + (blob ? text.length() + "\r\n" : "") + text + "\r\n";
         }
-        List<String> items = children.stream().map(item -> item.encode(sort)).toList();
-        if (kind.equals(PAIR)) {
-            return String.join("", items);
-        }
-        return kind + items.size() + "\r\n"
-                + String.join("", sort ? items.stream().sorted().toList() : items);
+        String items = children.stream().map(ReplyTree::encode).collect(Collectors.joining());
+        return kind.equals(PAIR) ? items : kind + children.size() + "\r\n" + items;
     }
 
     /** Formats the reply on one line. */
