@@ -7,6 +7,8 @@ module io.clusterjar.lua {
             io.clusterjar.engine;
     exports io.clusterjar.lua.library to
             io.clusterjar.engine;
+    exports io.clusterjar.lua.math to
+            io.clusterjar.engine;
     exports io.clusterjar.lua.value to
             io.clusterjar.engine;
 }

@@ -2,6 +2,7 @@ package io.clusterjar.lua;
 
 import static io.clusterjar.lua.CallFrame.NUMBER;
 
+import io.clusterjar.lua.compiler.Arithmetic;
 import io.clusterjar.lua.compiler.Opcode;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
@@ -131,7 +132,7 @@ final class InstructionLoop {
                     int b = i >>> 23;
                     int c = i >>> 14 & 0x1ff;
                     if ((b < 256 ? r[b] : k[b - 256]) == NUMBER && (c < 256 ? r[c] : k[c - 256]) == NUMBER) {
-                        n[a] = (b < 256 ? n[b] : kn[b - 256]) + (c < 256 ? n[c] : kn[c - 256]);
+                        n[a] = Arithmetic.add(b < 256 ? n[b] : kn[b - 256], c < 256 ? n[c] : kn[c - 256]);
                         if (r[a] != NUMBER) {
                             r[a] = NUMBER;
                         }
@@ -144,7 +145,7 @@ final class InstructionLoop {
                     int b = i >>> 23;
                     int c = i >>> 14 & 0x1ff;
                     if ((b < 256 ? r[b] : k[b - 256]) == NUMBER && (c < 256 ? r[c] : k[c - 256]) == NUMBER) {
-                        n[a] = (b < 256 ? n[b] : kn[b - 256]) - (c < 256 ? n[c] : kn[c - 256]);
+                        n[a] = Arithmetic.subtract(b < 256 ? n[b] : kn[b - 256], c < 256 ? n[c] : kn[c - 256]);
                         if (r[a] != NUMBER) {
                             r[a] = NUMBER;
                         }
@@ -157,7 +158,7 @@ final class InstructionLoop {
                     int b = i >>> 23;
                     int c = i >>> 14 & 0x1ff;
                     if ((b < 256 ? r[b] : k[b - 256]) == NUMBER && (c < 256 ? r[c] : k[c - 256]) == NUMBER) {
-                        n[a] = (b < 256 ? n[b] : kn[b - 256]) * (c < 256 ? n[c] : kn[c - 256]);
+                        n[a] = Arithmetic.multiply(b < 256 ? n[b] : kn[b - 256], c < 256 ? n[c] : kn[c - 256]);
                         if (r[a] != NUMBER) {
                             r[a] = NUMBER;
                         }

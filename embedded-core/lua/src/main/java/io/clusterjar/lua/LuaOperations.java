@@ -198,10 +198,10 @@ final class LuaOperations {
 
     static double calculate(int opcode, double x, double y) {
         return switch (opcode) {
-            case Opcode.ADD -> x + y;
-            case Opcode.SUB -> x - y;
-            case Opcode.MUL -> x * y;
-            case Opcode.DIV -> x / y;
+            case Opcode.ADD -> Arithmetic.add(x, y);
+            case Opcode.SUB -> Arithmetic.subtract(x, y);
+            case Opcode.MUL -> Arithmetic.multiply(x, y);
+            case Opcode.DIV -> Arithmetic.divide(x, y);
             case Opcode.MOD -> Arithmetic.mod(x, y);
             default -> Arithmetic.pow(x, y);
         };

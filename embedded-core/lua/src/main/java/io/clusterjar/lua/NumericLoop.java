@@ -2,6 +2,7 @@ package io.clusterjar.lua;
 
 import static io.clusterjar.lua.CallFrame.NUMBER;
 
+import io.clusterjar.lua.compiler.Arithmetic;
 import io.clusterjar.lua.compiler.Opcode;
 import io.clusterjar.lua.value.LuaTable;
 import java.util.Arrays;
@@ -95,9 +96,9 @@ final class NumericLoop {
                 Instruction i = code[at++];
                 switch (i.opcode) {
                     case Opcode.MOVE -> n[i.a] = n[i.b];
-                    case Opcode.ADD -> n[i.a] = n[i.b] + n[i.c];
-                    case Opcode.SUB -> n[i.a] = n[i.b] - n[i.c];
-                    case Opcode.MUL -> n[i.a] = n[i.b] * n[i.c];
+                    case Opcode.ADD -> n[i.a] = Arithmetic.add(n[i.b], n[i.c]);
+                    case Opcode.SUB -> n[i.a] = Arithmetic.subtract(n[i.b], n[i.c]);
+                    case Opcode.MUL -> n[i.a] = Arithmetic.multiply(n[i.b], n[i.c]);
                     case Opcode.UNM -> n[i.a] = -n[i.b];
                     case Opcode.JMP -> at += i.b;
                     case Opcode.EQ -> at = branch(at, i, n[i.b] == n[i.c]);

@@ -4,6 +4,7 @@ import io.clusterjar.engine.store.ModuleInput;
 import io.clusterjar.engine.store.ModuleOutput;
 import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.ModuleValue;
+import io.clusterjar.engine.util.Numbers;
 
 /**
  * The value of a t-digest key.
@@ -202,7 +203,8 @@ final class TDigest extends ModuleValue {
             double stated = in.float64();
             int compression = (int) stated;
             if (compression != stated || compression < 1 || compression > MAX_COMPRESSION) {
-                throw in.corrupt("t-digest compression " + stated + " is not an integer from 1 to " + MAX_COMPRESSION);
+                throw in.corrupt("t-digest compression " + Numbers.formatDouble(stated)
+                        + " is not an integer from 1 to " + MAX_COMPRESSION);
             }
             double min = in.float64();
             double max = in.float64();
@@ -243,10 +245,11 @@ final class TDigest extends ModuleValue {
             for (double mean : means) {
                 double weight = in.float64();
                 if (!(Double.isFinite(min) && Double.isFinite(max) && mean >= min && mean <= max)) {
-                    throw in.corrupt("t-digest mean " + mean + " is outside its minimum and maximum");
+                    throw in.corrupt(
+                            "t-digest mean " + Numbers.formatDouble(mean) + " is outside its minimum and maximum");
                 }
                 if (weight < 1 || weight != Math.rint(weight) || weight > MAX_OBSERVATIONS - nodes.totalWeight()) {
-                    throw in.corrupt("t-digest weight " + weight + " is invalid");
+                    throw in.corrupt("t-digest weight " + Numbers.formatDouble(weight) + " is invalid");
                 }
                 nodes.add(mean, weight);
             }

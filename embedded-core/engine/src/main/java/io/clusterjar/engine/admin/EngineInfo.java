@@ -22,6 +22,7 @@ import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.util.Numbers;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
@@ -340,8 +341,7 @@ final class EngineInfo {
         if (histogram != null) {
             String[] parts = new String[percentiles.length];
             for (int i = 0; i < parts.length; i++) {
-                String percent =
-                        BigDecimal.valueOf(percentiles[i]).stripTrailingZeros().toPlainString();
+                String percent = new BigDecimal(Numbers.formatGeneral(percentiles[i], 15)).toPlainString();
                 parts[i] = "p" + percent + "="
                         + String.format(Locale.ROOT, "%.3f", histogram.percentileMicros(percentiles[i]));
             }

@@ -306,7 +306,7 @@ final class ConfigValueCodec {
             }
             normal.append(normal.length() == 0 ? "" : " ");
             boolean integral = percentile == Math.rint(percentile);
-            normal.append(integral ? Long.toString((long) percentile) : Double.toString(percentile));
+            normal.append(integral ? Long.toString((long) percentile) : Numbers.formatGeneral(percentile, 15));
         }
         return normal.toString();
     }

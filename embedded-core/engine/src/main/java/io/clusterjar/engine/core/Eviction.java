@@ -115,7 +115,9 @@ final class Eviction {
     private static int maxKeysPerRun(int tenacity) {
         return tenacity >= UNLIMITED_TENACITY
                 ? Integer.MAX_VALUE
-                : tenacity <= 10 ? 16 + 50 * tenacity : (int) Math.min(1e9, 500 * Math.pow(1.15, tenacity - 10.0));
+                : tenacity <= 10
+                        ? 16 + 50 * tenacity
+                        : (int) Math.min(1e9, 500 * StrictMath.pow(1.15, tenacity - 10.0));
     }
 
     /** Evicts one key. Returns false if none is evictable. */

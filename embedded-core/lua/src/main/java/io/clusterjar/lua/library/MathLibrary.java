@@ -1,5 +1,7 @@
 package io.clusterjar.lua.library;
 
+import io.clusterjar.lua.math.Exponentials;
+import io.clusterjar.lua.math.Trigonometry;
 import io.clusterjar.lua.value.JavaFunction;
 import io.clusterjar.lua.value.LazyFunction;
 import io.clusterjar.lua.value.LuaCall;
@@ -55,7 +57,7 @@ public final class MathLibrary implements LazyFunction.Library {
             case "ceil" -> call -> call.returns(Math.ceil(call.number(1)));
             case "cosh" -> call -> call.returns(hyperbolicCosine(call.number(1)));
             case "deg" -> call -> call.returns(call.number(1) / DEGREE);
-            case "exp" -> call -> call.returns(Math.exp(call.number(1)));
+            case "exp" -> call -> call.returns(Exponentials.exp(call.number(1)));
             case "floor" -> call -> call.returns(Math.floor(call.number(1)));
             case "rad" -> call -> call.returns(call.number(1) * DEGREE);
             case "sinh" -> call -> call.returns(StrictMath.sinh(call.number(1)));
@@ -73,12 +75,12 @@ public final class MathLibrary implements LazyFunction.Library {
             case "cos" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNegativeNan(x, Math.cos(x)));
+                    call.returns(orNegativeNan(x, Trigonometry.cos(x)));
                 };
             case "log" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNegativeNan(x, Math.log(x)));
+                    call.returns(orNegativeNan(x, Exponentials.log(x)));
                 };
             case "log10" ->
                 call -> {
@@ -88,7 +90,7 @@ public final class MathLibrary implements LazyFunction.Library {
             case "sin" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNegativeNan(x, Math.sin(x)));
+                    call.returns(orNegativeNan(x, Trigonometry.sin(x)));
                 };
             case "sqrt" ->
                 call -> {
@@ -98,7 +100,7 @@ public final class MathLibrary implements LazyFunction.Library {
             case "tan" ->
                 call -> {
                     double x = call.number(1);
-                    call.returns(orNegativeNan(x, Math.tan(x)));
+                    call.returns(orNegativeNan(x, Trigonometry.tan(x)));
                 };
             case "atan2" -> call -> call.returns(StrictMath.atan2(call.number(1), call.number(2)));
             case "fmod" -> call -> call.returns(remainder(call.number(1), call.number(2)));
@@ -131,9 +133,7 @@ public final class MathLibrary implements LazyFunction.Library {
         return orNegativeNan(!Double.isNaN(a) ? b : a, a % b);
     }
 
-    /**
-     * Computes {@code cosh} like the C library, whose {@code exp} is closer to {@link Math} than to {@link StrictMath}.
-     */
+    /** Computes {@code cosh} like the C library, whose {@code exp} is more accurate than that of {@link StrictMath}. */
     private static double hyperbolicCosine(double x) {
         double magnitude = Math.abs(x);
         if (Double.isNaN(x)) {
@@ -142,11 +142,11 @@ public final class MathLibrary implements LazyFunction.Library {
             double more = StrictMath.expm1(magnitude);
             return 1 + more * more / (2 * (1 + more));
         } else if (magnitude < LARGE) {
-            double power = Math.exp(magnitude);
+            double power = Exponentials.exp(magnitude);
             return power / 2 + 0.5 / power;
         }
-        double root = Math.exp(magnitude / 2); // exp(x) can overflow although half of it does not
-        return magnitude < MAX_EXPONENT ? Math.exp(magnitude) / 2 : root / 2 * root;
+        double root = Exponentials.exp(magnitude / 2); // exp(x) can overflow although half of it does not
+        return magnitude < MAX_EXPONENT ? Exponentials.exp(magnitude) / 2 : root / 2 * root;
     }
 
     private static void frexp(LuaCall call) {

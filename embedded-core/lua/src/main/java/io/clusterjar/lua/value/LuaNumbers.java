@@ -1,5 +1,6 @@
 package io.clusterjar.lua.value;
 
+import io.clusterjar.lua.math.Exponentials;
 import org.jspecify.annotations.Nullable;
 
 /** Converts Lua numbers to and from strings and integers, with the results of C on x86-64. */
@@ -93,7 +94,7 @@ public final class LuaNumbers {
         if (b == 2) {
             return a * a;
         }
-        double result = Math.pow(a, b);
+        double result = Exponentials.pow(a, b);
         if (!Double.isNaN(result)) {
             return result;
         }

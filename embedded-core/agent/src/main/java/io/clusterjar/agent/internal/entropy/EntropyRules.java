@@ -1,9 +1,10 @@
 package io.clusterjar.agent.internal.entropy;
 
 import io.clusterjar.agent.internal.rewrite.Rules;
+import java.util.List;
 import java.util.Random;
 
-/** The rules for random numbers, identity hashes and process IDs. */
+/** The rules for random numbers, identity hashes, process IDs and results that depend on the processor. */
 public final class EntropyRules {
 
     /** The JDK classes that hash the application's objects. */
@@ -38,6 +39,7 @@ public final class EntropyRules {
         registerTableSizes(rules);
         registerGenerators(rules);
         registerHost(rules);
+        registerMath(rules);
     }
 
     /** Loads what the hooks need, because the class loader will call them once the JDK is patched. */
@@ -81,5 +83,17 @@ public final class EntropyRules {
         rules.redirect("java/lang/ProcessHandle.pid()J", hooks, "pid");
         rules.redirect("java/lang/management/RuntimeMXBean.getPid()J", hooks, "pid");
         rules.redirect("java/lang/management/RuntimeMXBean.getName()Ljava/lang/String;", hooks, "runtimeName");
+    }
+
+    /** The last bit of these functions depends on the processor and the JVM. It can decide a retry's delay. */
+    private static void registerMath(Rules rules) {
+        for (String name : List.of(
+                "exp", "expm1", "log", "log10", "log1p", "cbrt", "sin", "cos", "tan", "asin", "acos", "atan", "sinh",
+                "cosh", "tanh")) {
+            rules.redirect("java/lang/Math." + name + "(D)D", StrictMath.class, name);
+        }
+        for (String name : List.of("pow", "atan2", "hypot")) {
+            rules.redirect("java/lang/Math." + name + "(DD)D", StrictMath.class, name);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.clusterjar.engine.command.geo;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.lua.math.Trigonometry;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.command.geo;
 
+import io.clusterjar.lua.math.Trigonometry;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

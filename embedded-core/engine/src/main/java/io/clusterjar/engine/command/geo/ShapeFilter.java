@@ -1,5 +1,7 @@
 package io.clusterjar.engine.command.geo;
 
+import io.clusterjar.lua.math.Trigonometry;
+
 /**
  * Tests points against a search shape and computes their distance from its centre. Terms that depend only on the centre
  * are computed once per search, and cheap tests reject points before the expensive ones run.

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.command.geo;
 
+import io.clusterjar.lua.math.Trigonometry;
+
 /** Distances in metres on a spherical Earth. */
 public final class Sphere {
     static final double RADIUS_METERS = 6372797.560856;

@@ -1,4 +1,4 @@
-package io.clusterjar.engine.command.geo;
+package io.clusterjar.lua.math;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,8 @@ import java.math.MathContext;
 import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares trigonometric functions with 60-digit Taylor series. At most one result in 2,000 may be off by one ULP. */
 class TrigonometryTest {
@@ -76,6 +78,34 @@ class TrigonometryTest {
     }
 
     @Test
+    void shouldRoundTangentsRight() {
+        DoubleUnaryOperator exact =
+                x -> series(x, 1).divide(series(x, 0), DIGITS).doubleValue();
+
+        assertThat(countMisrounded(Trigonometry::tan, exact, -7, 7)).isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::tan, exact, -1e-7, 1e-7)).isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::tan, exact, 1.570796326, 1.570796327))
+                .isLessThanOrEqualTo(1);
+    }
+
+    /** The expected values are those of glibc. */
+    @ParameterizedTest
+    @CsvSource({
+        "91.106186954104, -1.2379612731767154e-18, -1.0, 1.2379612731767154e-18",
+        "-1572.3671231216915, -1.0, -4.43163076048424e-15, 225650568390479.1",
+        "1700000000.0, 0.9992359103362586, -0.03908446615304647, -25.566062650656733",
+        "2147483648.0, -0.9713101757929392, 0.23781619457280337, -4.084289455298593",
+        "-1700000000000.0, -0.984642103823088, 0.17458501476026844, -5.63990045294065",
+        "1e+22, -0.8522008497671888, 0.523214785395139, -1.6287782256068988",
+        "1.7976931348623157e+308, 0.004961954789184062, -0.9999876894265599, -0.004962015874444895"
+    })
+    void shouldReduceAnglesWhenTheyAreHugeOrNearAMultipleOfHalfPi(double angle, double sin, double cos, double tan) {
+        assertThat(Trigonometry.sin(angle)).isEqualTo(sin);
+        assertThat(Trigonometry.cos(angle)).isEqualTo(cos);
+        assertThat(Trigonometry.tan(angle)).isEqualTo(tan);
+    }
+
+    @Test
     void shouldRoundArcsinesRight() {
         assertThat(countMisrounded(Trigonometry::asin, TrigonometryTest::asin, 0, 1))
                 .isLessThanOrEqualTo(1);
@@ -88,6 +118,7 @@ class TrigonometryTest {
     @Test
     void shouldHandleBoundaryValues() {
         assertThat(Trigonometry.sin(0)).isZero();
+        assertThat(1 / Trigonometry.sin(-0.0)).isNegative();
         assertThat(Trigonometry.cos(0)).isEqualTo(1);
         assertThat(Trigonometry.asin(0)).isZero();
         assertThat(Trigonometry.asin(1)).isEqualTo(Math.PI / 2);

@@ -2,8 +2,6 @@ package io.clusterjar.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterjar.testing.PublicTypes;
-import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,13 +18,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that dependent modules use only the packages exported to them and have no mutable static state. It reads
- * their sources, because their classes are built later.
+ * their sources, which also show constants and the initial values of fields.
  */
-class DependentModulesTest {
+class DependentModulesArchitectureTest {
     private static final String ROOT = "io.clusterjar";
 
     /** The exported packages, relative to {@link #ROOT}. */
-    private static final Set<String> API_PACKAGES = PublicTypes.PACKAGES.stream()
+    private static final Set<String> API_PACKAGES = PublishedModules.apiPackages().stream()
             .map(name -> name.substring(ROOT.length()))
             .collect(Collectors.toSet());
 
@@ -89,7 +87,7 @@ class DependentModulesTest {
 
     private static List<Line> lines(String module) throws IOException {
         List<Line> lines = new ArrayList<>();
-        for (Path file : Repository.javaFiles(Repository.ROOT.resolve(module).resolve("src/main/java"))) {
+        for (Path file : PublishedModules.sourceFiles(PublishedModules.CHECKOUT.resolve(module))) {
             if (!file.endsWith("module-info.java")) {
                 Files.readAllLines(file).forEach(line -> lines.add(new Line(file, line)));
             }
@@ -154,6 +152,8 @@ class DependentModulesTest {
                 "embedded-core/bloom",
                 "embedded-core/timeseries",
                 "embedded-core/vectorset",
+                "embedded-core/chronicle",
+                "embedded-core/server",
                 "embedded-core/edge",
                 "embedded-core/control",
                 "embedded-core/cli",

@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -24,9 +23,6 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.deployment.DeploymentTopology;
-import io.clusterjar.testing.CoreClasses;
-import io.clusterjar.testing.PublicTypes;
-import io.clusterjar.testing.Repository;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -35,40 +31,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks the layer rules of ARCHITECTURE.md. Node code must not use a real clock, thread, random source, socket or
- * file, because it could then not be replayed from a seed.
- */
-class ArchitectureTest {
+/** Checks the layer rules of ARCHITECTURE.md. */
+class LayerArchitectureTest {
 
     private static final String ROOT = "io.clusterjar";
 
-    private static final JavaClasses CLASSES = CoreClasses.all();
+    private static final JavaClasses CLASSES = PublishedModules.classesOf(PublishedModules.CORE);
 
     private static final String ENGINE = ROOT + ".engine";
     private static final String INTERNAL = ROOT + ".internal";
 
     private static final DescribedPredicate<JavaClass> EXPORTED =
-            resideInAnyPackage(PublicTypes.PACKAGES.toArray(String[]::new));
-
-    /** The code that test threads call to start and control deployments. */
-    private static final DescribedPredicate<JavaClass> API_LAYER = resideInAnyPackage(
-            ROOT,
-            INTERNAL,
-            INTERNAL + ".client..",
-            INTERNAL + ".data..",
-            INTERNAL + ".deployment..",
-            INTERNAL + ".launch..",
-            INTERNAL + ".process..",
-            INTERNAL + ".settings..");
-
-    /** The code that uses the operating system. The virtual network is deterministic, and TCP needs only sockets. */
-    private static final DescribedPredicate<JavaClass> PLATFORM = resideInAPackage(ROOT + ".runtime..")
-            .and(not(resideInAnyPackage(ROOT + ".runtime.virtualnet..", ROOT + ".runtime.tcp..")));
-
-    /** The deterministic code, which includes all of the lua and engine modules. */
-    private static final DescribedPredicate<JavaClass> PURE =
-            not(API_LAYER.or(PLATFORM).or(resideInAPackage(ROOT + ".frameworks..")));
+            resideInAnyPackage(PublishedModules.apiPackages().toArray(String[]::new));
 
     /** The types in exported packages that are not public, each with the reason why it cannot move. */
     private static final Map<String, String> HIDDEN_TYPES =
@@ -77,22 +51,16 @@ class ArchitectureTest {
     /** For the lua module, this means that it knows nothing of Redis. */
     @Test
     void shouldDependOnlyOnLowerModules() {
-        List<String> modules = Repository.CORE_MODULES;
+        List<String> modules = PublishedModules.CORE;
         for (int lower = 0; lower < modules.size(); lower++) {
             for (String higher : modules.subList(lower + 1, modules.size())) {
                 noClasses()
-                        .that(CoreClasses.inModule(modules.get(lower)))
+                        .that(PublishedModules.inModule(modules.get(lower)))
                         .should()
-                        .dependOnClassesThat(CoreClasses.inModule(higher))
+                        .dependOnClassesThat(PublishedModules.inModule(higher))
                         .check(CLASSES);
             }
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"lua", "engine", "runtime"})
-    void shouldHaveNoPackageCycles(String module) {
-        slices().matching("io.(**)").should().beFreeOfCycles().check(CLASSES.that(CoreClasses.inModule(module)));
     }
 
     /** Internal code shares the values of the exported packages, so those packages are checked on their own. */
@@ -176,32 +144,13 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    @Test
-    void shouldStartNoThreadWhenOutsideTheRuntime() {
-        noClasses()
-                .that(PURE)
-                .should()
-                .dependOnClassesThat()
-                .belongToAnyOf(
-                        Thread.class,
-                        java.util.Timer.class,
-                        java.util.concurrent.Executor.class,
-                        java.util.concurrent.Executors.class,
-                        java.util.concurrent.locks.LockSupport.class)
-                .orShould()
-                .callMethod(Object.class, "wait")
-                .orShould()
-                .callMethod(Object.class, "wait", long.class)
-                .check(CLASSES);
-    }
-
     /**
      * The safepoint is the API layer's only lock. Holding another lock while waiting for a safepoint could deadlock.
      */
     @Test
     void shouldUseNoLocksInTheApiLayer() {
         DescribedPredicate<JavaClass> lockFree =
-                API_LAYER.or(resideInAnyPackage(INTERNAL + ".fault..", INTERNAL + ".reshard.."));
+                PublishedModules.API_LAYER.or(resideInAnyPackage(INTERNAL + ".fault..", INTERNAL + ".reshard.."));
         noClasses()
                 .that(lockFree)
                 .should()
@@ -219,77 +168,6 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    @Test
-    void shouldReadNoRealClockWhenOutsideTheRuntime() {
-        noClasses()
-                .that(PURE)
-                .should()
-                .accessTargetWhere(calls(System.class, "currentTimeMillis", "nanoTime"))
-                .orShould()
-                .accessTargetWhere(calls(java.time.Instant.class, "now"))
-                .orShould()
-                .accessTargetWhere(calls(java.time.LocalDateTime.class, "now"))
-                .orShould()
-                .accessTargetWhere(calls(java.time.ZonedDateTime.class, "now"))
-                .orShould()
-                .dependOnClassesThat()
-                .belongToAnyOf(java.time.Clock.class)
-                .check(CLASSES);
-    }
-
-    @Test
-    void shouldUseNoRandomnessWhenOutsideTheRuntime() {
-        noClasses()
-                .that(PURE)
-                .should()
-                .dependOnClassesThat()
-                .belongToAnyOf(
-                        java.util.Random.class,
-                        java.util.SplittableRandom.class,
-                        java.util.concurrent.ThreadLocalRandom.class,
-                        java.security.SecureRandom.class)
-                .orShould()
-                .accessTargetWhere(calls(Math.class, "random"))
-                .orShould()
-                .accessTargetWhere(calls(java.util.UUID.class, "randomUUID"))
-                .orShould()
-                .accessTargetWhere(calls(java.util.Collections.class, "shuffle"))
-                .orShould()
-                .accessTargetWhere(calls(System.class, "identityHashCode"))
-                .check(CLASSES);
-    }
-
-    /** These functions can differ in the last bit between processors, but a seed must give the same run everywhere. */
-    @Test
-    void shouldUseNoPlatformDependentMathInSimulations() {
-        noClasses()
-                .that()
-                .resideInAPackage("..simulation..")
-                .should()
-                .accessTargetWhere(calls(Math.class, "exp", "log", "pow", "sin", "cos", "tan"))
-                .check(CLASSES);
-    }
-
-    @Test
-    void shouldOpenNoSocketOrFileWhenOutsideTheRuntime() {
-        noClasses()
-                .that(PURE.and(not(resideInAPackage(ROOT + ".runtime.tcp.."))))
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("java.nio.channels..", "java.nio.file..")
-                .orShould()
-                .dependOnClassesThat()
-                .belongToAnyOf(
-                        java.net.Socket.class,
-                        java.net.ServerSocket.class,
-                        java.net.DatagramSocket.class,
-                        java.io.File.class,
-                        java.io.RandomAccessFile.class,
-                        java.io.FileInputStream.class,
-                        java.io.FileOutputStream.class)
-                .check(CLASSES);
-    }
-
     /** Logging initialisation is a large part of a cold start. */
     @Test
     void shouldSetUpNoLoggingWhenAClassIsLoaded() {
@@ -299,11 +177,10 @@ class ArchitectureTest {
                 .should()
                 .callMethod(System.class, "getLogger", String.class)
                 .check(CLASSES);
-    }
-
-    @Test
-    void shouldHaveOnlyFinalStaticFields() {
-        fields().that().areStatic().should().beFinal().check(CLASSES);
+        noClasses()
+                .should()
+                .callMethod(System.class, "getLogger", String.class)
+                .check(PublishedModules.classesOf(PublishedModules.DATA));
     }
 
     /** A comparison that stops at the first difference leaks the length of the matching prefix through its timing. */

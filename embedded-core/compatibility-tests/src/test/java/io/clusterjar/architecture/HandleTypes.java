@@ -4,8 +4,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import io.clusterjar.testing.CoreClasses;
-import io.clusterjar.testing.PublicTypes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +16,8 @@ import java.util.Set;
  * {@link #SHARED_CLASSES}. Such a type is also a handle if a supertype, a field or a method signature names one.
  */
 final class HandleTypes {
+    private static final Set<String> API_PACKAGES = PublishedModules.apiPackages();
+
     /** The ordinary classes that are values. */
     private static final Set<String> SHARED_CLASSES = Set.of(
             "ChaosSpec",
@@ -41,7 +41,7 @@ final class HandleTypes {
     static Set<JavaClass> in(JavaClasses classes) {
         Set<JavaClass> handles = new HashSet<>();
         List<JavaClass> values = new ArrayList<>();
-        for (JavaClass type : classes.that(CoreClasses.inModule("api"))) {
+        for (JavaClass type : classes.that(PublishedModules.inModule("api"))) {
             if (!type.getPackageName().startsWith("io.clusterjar.internal")) {
                 (mayBeShared(type) ? values : handles).add(type);
             }
@@ -55,7 +55,7 @@ final class HandleTypes {
     }
 
     private static boolean mayBeShared(JavaClass type) {
-        return PublicTypes.PACKAGES.contains(type.getPackageName())
+        return API_PACKAGES.contains(type.getPackageName())
                 && (type.isEnum()
                         || type.isRecord()
                         || type.isInterface()
