@@ -153,7 +153,6 @@ class DependentModulesArchitectureTest {
                 "embedded-core/timeseries",
                 "embedded-core/vectorset",
                 "embedded-core/chronicle",
-                "embedded-core/server",
                 "embedded-core/edge",
                 "embedded-core/control",
                 "embedded-core/cli",
@@ -169,6 +168,14 @@ class DependentModulesArchitectureTest {
         assertThat(mutableStaticState("embedded-core/agent"))
                 .extracting(line -> line.file().getFileName().toString())
                 .containsOnly("Agent.java", "TaskLookup.java");
+    }
+
+    /** The JDK creates the log handler, so the server cannot pass it the log of a node. */
+    @Test
+    void shouldHaveStaticStateOnlyForTheLogOfAThreadInTheServer() throws IOException {
+        assertThat(mutableStaticState("embedded-core/server"))
+                .extracting(line -> line.file().getFileName().toString())
+                .containsExactly("NodeLogs.java");
     }
 
     private static List<Line> mutableStaticState(String module) throws IOException {

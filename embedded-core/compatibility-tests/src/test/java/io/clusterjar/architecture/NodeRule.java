@@ -48,7 +48,11 @@ enum NodeRule {
             case RANDOMNESS ->
                 forbid(
                         "random numbers come from the RandomSource port",
-                        dependOnClassesThat(assignableTo(java.util.random.RandomGenerator.class))
+                        dependOnClassesThat(assignableTo(java.util.Random.class)
+                                        .or(belongToAnyOf(
+                                                java.util.SplittableRandom.class,
+                                                java.util.random.RandomGeneratorFactory.class)))
+                                .or(uses("java.util.random.RandomGenerator.*\\.(of|getDefault)\\(.*"))
                                 .or(uses("java.lang.((Strict)?Math.random|System.identityHashCode)\\(.*"))
                                 .or(uses("java.util.(UUID.randomUUID|Collections.shuffle)\\(.*")));
             case SOCKETS_AND_FILES ->

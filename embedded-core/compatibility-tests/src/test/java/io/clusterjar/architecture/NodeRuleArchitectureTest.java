@@ -53,7 +53,7 @@ class NodeRuleArchitectureTest {
             return ForkJoinPool.commonPool();
         }
 
-        static Object async() {
+        static CompletableFuture<?> async() {
             return CompletableFuture.supplyAsync(List::of);
         }
 

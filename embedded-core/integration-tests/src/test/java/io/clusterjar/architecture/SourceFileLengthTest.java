@@ -37,6 +37,7 @@ class SourceFileLengthTest {
             Map.entry("AppendOnlyFile.java", "One state machine: AOF start, append and rewrite"),
             Map.entry("AofWriter.java", "One state machine: written, synced and awaited offsets"),
             Map.entry("BucketTable.java", "One data structure: a hash table that is resized incrementally"),
+            Map.entry("PageAllocator.java", "One data structure: pages, their free lists and their evacuation"),
             Map.entry("KeyTable.java", "One data structure: the keys of a database"),
             Map.entry("EngineCall.java", "One interface: the engine's implementation of Call"),
             Map.entry("ServerConfig.java", "Parameter values, accessed by name, by type and as text"),
