@@ -41,10 +41,14 @@ final class LettuceChannels implements NettyCustomizer {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Netty queues the channelInactive event when it closes a channel, so a task queued afterwards runs later. */
+    /**
+     * Waits for two passes through the event loop's queue. The first has the channelInactive event, and the writes that
+     * were queued behind the close. Each of those fails, and Lettuce requeues its command in the second.
+     */
     @SuppressWarnings("FutureReturnValueIgnored")
     private static CompletableFuture<Void> disconnect(Channel channel) {
         return CompletableFuture.runAsync(() -> channel.close(), channel.eventLoop())
+                .thenRunAsync(() -> {}, channel.eventLoop())
                 .thenRunAsync(() -> {}, channel.eventLoop());
     }
 }
