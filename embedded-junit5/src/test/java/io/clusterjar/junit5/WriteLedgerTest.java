@@ -46,11 +46,12 @@ class WriteLedgerTest {
 
     /** The fast clock has the effect of a JVM that stalls while the ledger starts. */
     @Test
-    void shouldExcuseALossWhenTimePassedWhileTheLedgerStarted(
-            EmbeddedCluster cluster, @Master("cart") ClusterNode old) {
+    void shouldExcuseALossWhenTimePassedWhileTheLedgerStarted(EmbeddedCluster cluster) {
         Fault fast = cluster.clock().speed(10_000);
         WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
         fast.close();
+        cluster.await().fastForward().converged(); // on a busy machine, the nodes time out at that speed
+        ClusterNode old = cluster.masterOf("cart");
 
         Fault frozen = cluster.clock().freeze();
         Fault cut = cluster.network().isolate(old);

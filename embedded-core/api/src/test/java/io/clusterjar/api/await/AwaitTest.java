@@ -51,7 +51,7 @@ class AwaitTest {
 
             redis.await().atMost(Duration.ofSeconds(10)).until("it is replicated", () -> reader.get("there") != null);
 
-            writer.set("gone", "soon", SetParams.setParams().ex(3600));
+            writer.set("gone", "soon", SetParams.setParams().ex(300));
             redis.await().fastForward().until("it has expired", () -> writer.get("gone") == null);
             assertThat(writer.get("there")).isEqualTo("1");
         }
