@@ -38,8 +38,12 @@ public final class TestSelection {
     private static final Pattern GLOBAL_TESTS =
             Pattern.compile("io/clusterjar/(architecture|compatibility)/.*|.*/Released\\w+\\.java");
 
-    /** The module {@code cli} tests this sample. */
     private static final String NODE_SAMPLE = "samples/node/";
+
+    /** The slow tests of this module run all JavaScript tests: those of the sample, the console and the timeline. */
+    private static final String JAVASCRIPT_TESTS = "embedded-core/cli/src/test/";
+
+    private static final Pattern WEB_FILES = Pattern.compile(".*(\\.(m?js|html|css)|/package(-lock)?\\.json)");
 
     private record Dependency(String artifact, boolean testScope, boolean testJar) {}
 
@@ -135,13 +139,21 @@ public final class TestSelection {
             changedPages.add(file);
             return;
         }
-        String path = file.startsWith(NODE_SAMPLE) ? "embedded-core/cli/src/test/" : file;
+        if (file.startsWith(NODE_SAMPLE) || WEB_FILES.matcher(file).matches()) {
+            addPath(JAVASCRIPT_TESTS);
+        }
+        if (!file.startsWith(NODE_SAMPLE)) {
+            addPath(file);
+        }
+    }
+
+    private void addPath(String path) {
         Optional<String> module = projects.stream()
                 .map(Project::directory)
                 .filter(directory -> path.startsWith(directory + "/"))
                 .max(Comparator.comparingInt(String::length));
         if (module.isEmpty()) {
-            shared.add(file);
+            shared.add(path);
             return;
         }
         changed.add(module.get());

@@ -86,6 +86,19 @@ class TestSelectionTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"app/src/test/js/a.test.js", "app/src/main/resources/index.html", "app/package.json"})
+    void shouldAlsoSelectTheModuleThatRunsTheJavaScriptTestsWhenAWebFileChanges(String file) throws IOException {
+        write("pom.xml", """
+                <project><packaging>pom</packaging>
+                  <modules><module>app</module><module>embedded-core/cli</module></modules>
+                </project>""");
+        module("embedded-core/cli", "");
+
+        assertThat(select(file)).contains("changed: app,embedded-core/cli");
+        assertThat(select("samples/node/cart.js")).contains("changed: embedded-core/cli");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"pom.xml", ".ci/run", ".mvn/jvm.config", "unknown/file.md", "core-2/A.java"})
     void shouldSelectEverythingWhenAFileBelongsToNoModule(String file) throws IOException {
         assertThat(select("README.md", file)).containsExactly("shared: " + file);

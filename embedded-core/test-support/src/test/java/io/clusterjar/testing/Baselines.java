@@ -37,7 +37,10 @@ public final class Baselines {
     static void check(Path file, Difference difference, boolean record) throws IOException {
         if (!difference.incompatibilities().isEmpty()) {
             fail("Incompatible changes against " + file + ":" + indented(difference.incompatibilities())
-                    + "Keep what was released, and deprecate it if necessary");
+                    + "Keep what was released, and deprecate it if necessary"
+                    + (difference.additions().isEmpty()
+                            ? ""
+                            : ". Afterwards, record these additions:" + indented(difference.additions())));
         }
         if (difference.additions().isEmpty()) {
             return;

@@ -57,7 +57,7 @@ class ReleasedSurfaceTest {
     @ValueSource(booleans = {false, true})
     void shouldFailAndKeepTheFileWhenAnItemOrTraitIsRemoved(boolean record) {
         assertThatThrownBy(() -> check(record))
-                .hasMessageContainingAll("removed: GET /x", "changed: mode was [=a, =b], is [=c, =a]");
+                .hasMessageContainingAll("removed: GET /x", "changed: mode was [=a, =b], is [=c, =a]", "GET /y ::");
         assertThat(baseline).hasContent(RECORDED);
     }
 
