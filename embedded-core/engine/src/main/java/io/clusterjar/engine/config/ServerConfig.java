@@ -64,7 +64,8 @@ public final class ServerConfig {
 
     private boolean lenient;
 
-    private boolean verifiesMasterId;
+    private boolean protectsData;
+    private int siteCopies;
     private boolean changedProfile;
     private int changeIndex; // index of the parameter being changed, for the error reply
 
@@ -91,7 +92,8 @@ public final class ServerConfig {
         latin1Values = other.latin1Values;
         injectedBug = other.injectedBug;
         lenient = other.lenient;
-        verifiesMasterId = other.verifiesMasterId;
+        protectsData = other.protectsData;
+        siteCopies = other.siteCopies;
         changedProfile = other.changedProfile;
         imported = other.imported;
         modules = other.modules == null ? null : new ModuleSettings(other.modules);
@@ -170,7 +172,8 @@ public final class ServerConfig {
         converted.workingDirectory = workingDirectory;
         converted.latin1Values = latin1Values;
         converted.injectedBug = injectedBug;
-        converted.verifiesMasterId = verifiesMasterId;
+        converted.protectsData = protectsData;
+        converted.siteCopies = siteCopies;
         return converted;
     }
 
@@ -189,7 +192,8 @@ public final class ServerConfig {
                 && imported.hasSameEffect(other.imported)
                 && commandRenames.equals(other.commandRenames)
                 && Objects.equals(filePath, other.filePath)
-                && verifiesMasterId == other.verifiesMasterId
+                && protectsData == other.protectsData
+                && siteCopies == other.siteCopies
                 && injectedBug == other.injectedBug;
     }
 
@@ -211,16 +215,24 @@ public final class ServerConfig {
         affected.forEach(Listener::run);
     }
 
-    /**
-     * Makes a cluster replica check its master's node ID before it synchronises. Redis does not, and so copies the empty
-     * dataset of a node that has replaced the master at its address.
-     */
-    public void verifyMasterId() {
-        verifiesMasterId = true;
+    /** Applies the rules of an edge machine, which puts its data before Redis' behaviour. */
+    public void protectData() {
+        protectsData = true;
     }
 
-    public boolean verifiesMasterId() {
-        return verifiesMasterId;
+    public boolean protectsData() {
+        return protectsData;
+    }
+
+    /** Makes this a node of an edge site, in which each shard has {@code copies} nodes. Implies {@link #protectData}. */
+    public void joinSite(int copies) {
+        protectsData = true;
+        siteCopies = copies;
+    }
+
+    /** Returns the number of copies of each shard, or 0 outside an edge site. */
+    public int siteCopies() {
+        return siteCopies;
     }
 
     /** Injects a bug. For this project's tests only. */

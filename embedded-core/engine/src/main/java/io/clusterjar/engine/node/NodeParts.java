@@ -183,7 +183,7 @@ final class NodeParts {
         if (agent == null && profile.has(ClusterFeature.STANDALONE_REDIRECTS)) {
             engine.conditions().setCheck(CommandCheck.Stage.SLOTS, new MasterRedirects(replication));
         }
-        if (agent != null && config.verifiesMasterId()) {
+        if (agent != null && config.siteCopies() > 0) {
             replication.commands().expectMasterId(() -> {
                 KnownNode master = agent.state().myself().master();
                 return master == null ? null : master.id();

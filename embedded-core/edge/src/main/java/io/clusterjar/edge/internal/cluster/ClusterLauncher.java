@@ -99,7 +99,7 @@ public final class ClusterLauncher {
             throw new IllegalArgumentException("cluster-port is always 10000 above the client port. Remove it");
         }
         config.set(ConfigKey.CLUSTER_ALLOW_REPLICA_MIGRATION, false);
-        config.verifyMasterId();
+        config.joinSite(cluster.nodeCount());
         if (!resolved.sets(ConfigKey.CLUSTER_NODE_TIMEOUT)) {
             config.set(ConfigKey.CLUSTER_NODE_TIMEOUT, NODE_TIMEOUT_MS);
         }

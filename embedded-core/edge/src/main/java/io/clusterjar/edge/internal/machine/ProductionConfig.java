@@ -38,6 +38,7 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         if (!resolved.sets(ConfigKey.ENABLE_DEBUG_COMMAND)) {
             config.set(ConfigKey.ENABLE_DEBUG_COMMAND, "no");
         }
+        config.protectData();
         requireCertificateForTlsPort(config);
         checkBind(resolved);
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
