@@ -9,11 +9,14 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The AOF write buffer. It encodes commands, adds {@code SELECT} when the database changes, and with
- * {@code aof-timestamp-enabled} adds at most one timestamp annotation per second.
+ * {@code aof-timestamp-enabled} adds at most one timestamp annotation per second. On an edge node, it groups
+ * everything into {@linkplain AofBatch batches}.
  */
 final class AofBuffer {
     private static final byte[] SELECT = "SELECT".getBytes(StandardCharsets.US_ASCII);
     private static final int NO_DATABASE = -1;
+    private static final int NO_BATCH = -1;
+    private static final byte[] BLANK_HEADER = new byte[AofBatch.HEADER_BYTES];
 
     private final Clock clock;
     private final ServerConfig config;
@@ -24,12 +27,18 @@ final class AofBuffer {
 
     private long annotatedSeconds;
 
+    private AofStamp.Source stamps = new AofStamp.Source() {};
+    /** The start of the batch whose header is still blank, or {@link #NO_BATCH}. */
+    private int batchStart = NO_BATCH;
+    /** The offset of the stamp after the last batch. */
+    private long stampOffset;
+
     AofBuffer(Clock clock, ServerConfig config) {
         this.clock = clock;
         this.config = config;
     }
 
-    /** Returns the buffer. The caller removes the bytes that it writes to disk. */
+    /** Returns the buffer. After {@link #endBatch}, the caller removes the bytes that it writes to disk. */
     RespWriter buffer() {
         return buffer;
     }
@@ -41,6 +50,7 @@ final class AofBuffer {
             return;
         }
         byte[] select = RespWriter.request("SELECT", Integer.toString(initialDatabase));
+        select = config.protectsData() ? AofBatch.of(select, 0) : select;
         buffer.raw(select, 0, select.length); // grows the buffer, or fails without changing it
         byte[] bytes = buffer.buffer();
         System.arraycopy(bytes, 0, bytes, select.length, length);
@@ -58,6 +68,10 @@ final class AofBuffer {
     void append(int db, Args args) {
         if (buffer.length() == 0) {
             initialDatabase = database;
+        }
+        if (config.protectsData()) {
+            beginBatch();
+            stampOffset = stamps.onWrite();
         }
         if (config.flag(ConfigKey.AOF_TIMESTAMP_ENABLED)) {
             annotate(clock.nowMs() / 1000);
@@ -78,6 +92,42 @@ final class AofBuffer {
         if (seconds > annotatedSeconds) {
             annotatedSeconds = seconds;
             buffer.raw("#TS:" + seconds + "\r\n");
+        }
+    }
+
+    void setStamps(AofStamp.Source source) {
+        stamps = source;
+    }
+
+    AofStamp stamp() {
+        return stamps.stamp();
+    }
+
+    /** Appends annotation lines. A batch that they begin has the offset of the current stamp. */
+    void appendAnnotation(String lines) {
+        if (config.protectsData() && !lines.isEmpty()) {
+            if (buffer.length() == 0) {
+                initialDatabase = database;
+            }
+            stampOffset = batchStart == NO_BATCH ? stamp().offset() : stampOffset;
+            beginBatch();
+        }
+        buffer.raw(lines);
+    }
+
+    private void beginBatch() {
+        if (batchStart == NO_BATCH) {
+            int start = buffer.length();
+            buffer.raw(BLANK_HEADER, 0, BLANK_HEADER.length);
+            batchStart = start;
+        }
+    }
+
+    /** Completes the open batch, if there is one. The file has {@code unsyncedBytes} at its end that lack an fsync. */
+    void endBatch(long unsyncedBytes) {
+        if (batchStart != NO_BATCH) {
+            AofBatch.writeHeader(buffer.buffer(), batchStart, buffer.length(), unsyncedBytes + batchStart, stampOffset);
+            batchStart = NO_BATCH;
         }
     }
 }

@@ -2,8 +2,11 @@ package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a multi-part AOF in {@code appenddirname}. Every change to the file set is one atomic replacement of the
@@ -98,34 +101,63 @@ final class AofFiles {
         }
     }
 
-    /** Opens the newest incremental file for appending, creating one if necessary. */
-    Disk.Appender openIncrement() {
-        if (manifest.increments().isEmpty()) {
-            return createIncrement();
+    /**
+     * Opens a file for reading.
+     *
+     * @throws CorruptAofException if it does not exist
+     */
+    ByteSource open(AofManifest.Part part) {
+        ByteSource source = disk.open(fileOf(part));
+        if (source == null) {
+            throw new CorruptAofException(
+                    "Can't open the append log file " + path(part) + " for reading: No such file or directory");
+        }
+        return source;
+    }
+
+    /** Opens the newest incremental file for appending. Creates one if there is none in the node's format. */
+    Disk.Appender openIncrement(AofStamp stamp) {
+        if (manifest.increments().isEmpty() || manifest.newestIncrement().checksums() != config.protectsData()) {
+            return createIncrement(stamp);
         }
         return disk.append(fileOf(manifest.newestIncrement()));
     }
 
-    /** Creates an incremental file and adds it to the manifest. */
-    Disk.Appender createIncrement() {
-        AofManifest next = manifest.withIncrement(baseName());
-        Disk.Appender file = disk.create(fileOf(next.newestIncrement()));
-        saveOrClose(next, file);
-        return file;
-    }
-
-    private void saveOrClose(AofManifest next, Disk.Appender file) {
+    /** Creates an incremental file and adds it to the manifest. With checksums, it begins with the stamp, if any. */
+    Disk.Appender createIncrement(@Nullable AofStamp stamp) {
+        Disk.Appender file = createUnlistedIncrement(stamp);
         try {
-            save(next);
+            save(withIncrement());
         } catch (UncheckedIOException e) {
             file.close();
             throw e;
         }
+        return file;
     }
 
     /** Creates an incremental file that stays out of the manifest until {@link #installBase}. */
-    Disk.Appender createUnlistedIncrement() {
-        return disk.create(fileOf(manifest.withIncrement(baseName()).newestIncrement()));
+    Disk.Appender createUnlistedIncrement(@Nullable AofStamp stamp) {
+        Disk.Appender file = disk.create(fileOf(withIncrement().newestIncrement()));
+        if (config.protectsData()) {
+            try {
+                byte[] first = stamp != null ? AofBatch.of(stamp) : AofBatch.of(Bytes.EMPTY, 0);
+                file.write(first, 0, first.length);
+                file.sync();
+            } catch (UncheckedIOException e) {
+                file.close();
+                throw e;
+            }
+        }
+        return file;
+    }
+
+    /** Records that an incremental file has commands without checksums. */
+    void dropChecksums(AofManifest.Part increment) {
+        save(manifest.withoutChecksums(increment));
+    }
+
+    private AofManifest withIncrement() {
+        return manifest.withIncrement(baseName(), config.protectsData());
     }
 
     Disk.Appender createBase() {
@@ -144,7 +176,7 @@ final class AofFiles {
      * @param increments the number of incremental files to keep: 1, or 0 if the AOF is off
      */
     void installBase(boolean asRdb, boolean unlisted, int increments) {
-        AofManifest from = unlisted ? manifest.withIncrement(baseName()) : manifest;
+        AofManifest from = unlisted ? withIncrement() : manifest;
         AofManifest next = from.withBase(baseName(), asRdb, increments);
         AofManifest.Part base = next.base();
         if (base == null) {

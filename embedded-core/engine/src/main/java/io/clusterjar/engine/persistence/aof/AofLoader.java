@@ -34,6 +34,10 @@ final class AofLoader implements DatasetLoader {
     private final List<AofManifest.Part> parts;
 
     private final boolean foundAny;
+    /** Null unless the node protects its data, and after the files have been verified. */
+    private @Nullable AofVerifier verifier;
+
+    private AofStamp stamp = AofStamp.NONE;
     /** The start offset in the first remaining file. */
     private long startOffset;
 
@@ -91,6 +95,7 @@ final class AofLoader implements DatasetLoader {
             }
             startOffset = start.offsetBytes();
         }
+        verifier = env.config().protectsData() ? new AofVerifier(env, files, parts, startOffset) : null;
     }
 
     /** Returns true if the manifest lists any file, even an empty one. */
@@ -102,6 +107,11 @@ final class AofLoader implements DatasetLoader {
     @Nullable
     RdbInfo replicationInfo() {
         return replicationInfo;
+    }
+
+    /** Returns the position of the loaded data in the history of its shard. */
+    AofStamp stamp() {
+        return stamp;
     }
 
     long baseBytes() {
@@ -130,6 +140,15 @@ final class AofLoader implements DatasetLoader {
      */
     @Override
     public boolean load(long bytes) {
+        AofVerifier pending = verifier;
+        if (pending != null) {
+            if (!pending.verify(bytes)) {
+                return false;
+            }
+            stamp = pending.stamp();
+            totalBytes -= pending.cutBytes();
+            verifier = null;
+        }
         long startBytes = loadedBytes();
         try (CommandReplayer replay = inProcessCalls.replay(database)) {
             while (!parts.isEmpty()) {
@@ -189,22 +208,13 @@ final class AofLoader implements DatasetLoader {
         if (rdb) {
             partLog.log("Reading RDB base file on AOF loading...");
         }
-        return new AofFileLoader(files.path(first), open(first), offset, rdb, env, dataset, partLog);
-    }
-
-    private ByteSource open(AofManifest.Part file) {
-        ByteSource source = files.disk().open(files.fileOf(file));
-        if (source == null) {
-            throw new CorruptAofException(
-                    "Can't open the append log file " + files.path(file) + " for reading: No such file or directory");
-        }
-        return source;
+        return new AofFileLoader(files.path(first), files.open(first), offset, rdb, env, dataset, partLog);
     }
 
     private boolean isRdb(AofManifest.Part file) {
         byte[] magic = new byte[RdbHeader.LENGTH_BYTES];
         int read = 0;
-        try (ByteSource source = open(file)) {
+        try (ByteSource source = files.open(file)) {
             for (int count; read < magic.length && (count = source.read(magic, read, magic.length - read)) > 0; ) {
                 read += count;
             }
@@ -249,6 +259,9 @@ final class AofLoader implements DatasetLoader {
 
     @Override
     public void close() {
+        if (verifier != null) {
+            verifier.close();
+        }
         if (part != null) {
             part.close();
             part = null;

@@ -23,12 +23,22 @@ import org.jspecify.annotations.Nullable;
  *     reused, because a {@link AofPosition} may still refer to the file
  */
 record AofManifest(@Nullable Part base, List<Part> history, List<Part> increments, long lastIncrement) {
-    /** A file's name within the directory, and its sequence number within its type. */
-    record Part(String name, long sequence) {}
+    /**
+     * A file's name within the directory, and its sequence number within its type.
+     *
+     * @param checksums true if the file consists of {@linkplain AofBatch batches}. Redis ignores this field, and omits
+     *     it from a manifest that it writes
+     */
+    record Part(String name, long sequence, boolean checksums) {
+        Part(String name, long sequence) {
+            this(name, sequence, false);
+        }
+    }
 
     static final AofManifest EMPTY = new AofManifest(null, List.of(), List.of(), 0);
 
     private static final String INCREMENT = ".incr.aof";
+    private static final String CHECKSUMS = "cj-checksums";
     private static final int MAX_LINE_BYTES = 1024;
     private static final String BAD_FORMAT = "Invalid AOF manifest file format";
 
@@ -44,10 +54,10 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         return parts;
     }
 
-    AofManifest withIncrement(String baseName) {
+    AofManifest withIncrement(String baseName, boolean checksums) {
         long sequence = lastIncrement + 1;
         List<Part> extended = new ArrayList<>(increments);
-        extended.add(new Part(baseName + "." + sequence + INCREMENT, sequence));
+        extended.add(new Part(baseName + "." + sequence + INCREMENT, sequence, checksums));
         return new AofManifest(base, history, List.copyOf(extended), sequence);
     }
 
@@ -91,6 +101,12 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         return new AofManifest(base, history, increments, Math.max(lastIncrement, increment));
     }
 
+    AofManifest withoutChecksums(Part increment) {
+        List<Part> changed = new ArrayList<>(increments);
+        changed.set(changed.indexOf(increment), new Part(increment.name, increment.sequence));
+        return new AofManifest(base, history, List.copyOf(changed), lastIncrement);
+    }
+
     AofManifest withoutHistory() {
         return new AofManifest(base, List.of(), increments, lastIncrement);
     }
@@ -110,7 +126,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
 
     private static void line(StringBuilder text, Part part, char type) {
         text.append("file ").append(quoted(part.name)).append(" seq ").append(part.sequence);
-        text.append(" type ").append(type).append('\n');
+        text.append(" type ").append(type).append(part.checksums ? " " + CHECKSUMS + " 1\n" : "\n");
     }
 
     /** Quotes and escapes a name that contains whitespace, quotes, backslashes or non-printable bytes. */
@@ -215,12 +231,24 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         try {
             long sequence = Long.parseLong(value(fields, "seq", location));
             if (sequence != 0) {
-                return new Part(name, sequence);
+                return new Part(name, sequence, hasChecksums(fields, location));
             }
         } catch (NumberFormatException e) {
             throw new CorruptAofException(location + BAD_FORMAT, e);
         }
         throw new CorruptAofException(location + BAD_FORMAT);
+    }
+
+    private static boolean hasChecksums(Args fields, String location) {
+        for (int i = 0; i < fields.count(); i += 2) {
+            if (fields.is(i, CHECKSUMS)) {
+                if (!fields.is(i + 1, "1")) {
+                    throw new CorruptAofException(location + "A later version of clusterjar wrote this file");
+                }
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String value(Args fields, String name, String location) {

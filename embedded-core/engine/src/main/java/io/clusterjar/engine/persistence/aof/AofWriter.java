@@ -79,6 +79,11 @@ final class AofWriter implements ConfigListener {
     /** The length up to which the buffer may grow without asking for memory again. */
     private long approvedBytes = Memory.SMALL_BYTES;
 
+    /** The replication offset that must be fsynced at once, whatever the policy. */
+    private long urgentOffset = -1;
+    /** The length of the file when {@link #markPosition} last appended a stamp. */
+    private long stampedBytes = -1;
+
     private long delayedSyncs;
     private Timers.@Nullable Timer wakeTimer;
 
@@ -150,14 +155,14 @@ final class AofWriter implements ConfigListener {
 
     /**
      * Writes and fsyncs the file before a new one is started. A power loss may truncate only the last file, or the AOF
-     * would have a gap. With {@code appendfsync no} the fsync is skipped.
+     * would have a gap. With {@code appendfsync no}, only an edge node does the fsync.
      *
      * @return false if the fsync fails; with {@code always} the method throws instead
      */
     boolean finish() {
         write();
         Disk.Appender open = file;
-        if (open == null || writtenBytes == fsyncedBytes || !always && !everySecond) {
+        if (open == null || writtenBytes == fsyncedBytes || !always && !everySecond && !config.protectsData()) {
             return true;
         }
         if (always) {
@@ -175,12 +180,15 @@ final class AofWriter implements ConfigListener {
     }
 
     /**
-     * Switches to {@code next}, whose length is {@code lengthBytes}, and closes the previous file. {@link #finish} must
+     * Switches to {@code next}, and closes the previous file. {@link #finish} must
      * have been called. Bytes still buffered wait for {@link #onRewriteEnded}.
      *
      * @return the length of the previous file
      */
-    long open(Disk.Appender next, long lengthBytes) {
+    long open(Disk.Appender next) {
+        long lengthBytes = next.lengthBytes();
+        endBatch();
+        stampedBytes = -1;
         Disk.Appender before = file;
         if (before != null) {
             closeLater(before);
@@ -201,8 +209,10 @@ final class AofWriter implements ConfigListener {
             return;
         }
         if (succeeded) {
+            endBatch();
             buffer.drop(bytesInBase);
         }
+        appendStamp(); // the file begins without one
         bytesInBase = 0;
         if (buffer.length() == 0) {
             errors.setWriteError(null);
@@ -230,8 +240,12 @@ final class AofWriter implements ConfigListener {
 
     /** Appends an annotation, then calls {@link #flushAndSync()}. */
     void flushAndSync(String annotation) {
+        if (file != null && config.protectsData()) {
+            flushAndSync(); // so that the last header shows that all commands have been fsynced
+            encoder.appendAnnotation(AofBatch.termLine(encoder.stamp()));
+        }
         if (file != null) {
-            buffer.raw(annotation);
+            encoder.appendAnnotation(annotation);
         }
         flushAndSync();
     }
@@ -242,12 +256,14 @@ final class AofWriter implements ConfigListener {
         if (open == null) {
             return;
         }
+        endBatch();
         try {
             open.write(buffer.buffer(), 0, buffer.length());
             writtenBytes += buffer.length();
             buffer.truncate(0);
             bytesInBase = 0;
             open.sync();
+            fsyncedBytes = config.protectsData() ? writtenBytes : fsyncedBytes;
         } catch (UncheckedIOException e) {
             env.log().warning("Fail to fsync the AOF file: " + Disk.reason(e));
             undoPartialWrite(open); // allows a retry when disk space is available
@@ -263,8 +279,10 @@ final class AofWriter implements ConfigListener {
         if (open != null) {
             open.close();
         }
+        endBatch();
         buffer.truncate(0);
         bytesInBase = 0;
+        urgentOffset = -1;
         whenSynced = null;
         writtenBytes = 0;
         fsyncedBytes = 0;
@@ -292,12 +310,55 @@ final class AofWriter implements ConfigListener {
         encoder.append(db, args);
     }
 
+    private void endBatch() {
+        encoder.endBatch(writtenBytes - fsyncedBytes);
+    }
+
+    void setStamps(AofStamp.Source source) {
+        encoder.setStamps(source);
+    }
+
+    /** Returns the stamp for the start of a new file, or null if it would include commands that are in no file. */
+    @Nullable
+    AofStamp firstStamp() {
+        return buffer.length() == 0 ? encoder.stamp() : null;
+    }
+
+    private void appendStamp() {
+        if (config.protectsData()) {
+            endBatch();
+            encoder.appendAnnotation(AofBatch.termLine(encoder.stamp()));
+        }
+    }
+
+    /** Appends the current stamp and fsyncs the file, on the node's thread. Returns false if that is not possible now. */
+    boolean syncStamp() {
+        if (file == null || closing > 0 || bytesInBase > 0 || errors.current() != null) {
+            return false;
+        }
+        appendStamp();
+        return finish() && buffer.length() == 0;
+    }
+
+    /** Fsyncs at the end of each iteration until {@link #fsyncedOffset} has reached {@code offset}. */
+    void requestFsync(long offset) {
+        urgentOffset = Math.max(urgentOffset, offset);
+    }
+
+    private boolean isUrgent() {
+        return fsyncedOffset < urgentOffset && !errors.hasFsyncError();
+    }
+
     /**
      * Writes the buffer and returns an offset from which loading can start, or {@link #NO_POSITION}. The next command
      * will be preceded by {@code SELECT}.
      */
     long markPosition() {
+        if (file != null && (buffer.length() > 0 || writtenBytes != stampedBytes)) {
+            appendStamp(); // loading reads no earlier batch
+        }
         write();
+        stampedBytes = writtenBytes;
         encoder.resetContext();
         return file == null || buffer.length() > 0 ? NO_POSITION : writtenBytes;
     }
@@ -390,6 +451,7 @@ final class AofWriter implements ConfigListener {
         if (to == null || length == 0 || bytesInBase > 0) {
             return;
         }
+        endBatch();
         long startNs = env.clock().monotonicNs();
         try {
             to.write(buffer.buffer(), 0, length);
@@ -466,6 +528,8 @@ final class AofWriter implements ConfigListener {
             } else {
                 syncNow(open);
             }
+        } else if (isUrgent() && !syncing) {
+            syncLater(open);
         } else if (always || everySecond) {
             long waitMs = syncedMs + SYNC_INTERVAL_MS - nowMs();
             if (waitMs <= 0 && !isFsyncSuppressed()) {
@@ -556,7 +620,7 @@ final class AofWriter implements ConfigListener {
 
     /** Marks the whole replication offset as durable, including stream bytes such as pings that are not in the AOF. */
     private void markAllFsynced() {
-        if (buffer.length() == 0 && (always || everySecond)) {
+        if (buffer.length() == 0 && (always || everySecond || isUrgent())) {
             advanceFsyncedOffset(role.replicationOffset());
         }
     }

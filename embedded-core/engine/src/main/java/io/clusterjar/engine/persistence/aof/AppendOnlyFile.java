@@ -88,6 +88,7 @@ public final class AppendOnlyFile
     private Position basePosition = Position.EMPTY;
 
     private @Nullable RdbInfo replicationInfo;
+    private AofStamp loadedStamp = AofStamp.NONE;
     private Timers.@Nullable Timer check;
 
     /**
@@ -284,9 +285,10 @@ public final class AppendOnlyFile
             rewrittenBytes = closedBytes;
             files.installBase(first.isRdb(), false, 0);
         }
-        Disk.Appender increment = files.openIncrement();
-        writer.open(increment, increment.lengthBytes());
-        closedBytes -= increment.lengthBytes();
+        loadedStamp = loader.stamp();
+        int increments = files.manifest().increments().size();
+        writer.open(files.openIncrement(loadedStamp));
+        closedBytes -= files.manifest().increments().size() == increments ? writer.writtenBytes() : 0;
         files.removeHistory();
         state = State.ON;
         scheduleCheck();
@@ -311,7 +313,7 @@ public final class AppendOnlyFile
         AofBaseWriter first = new AofBaseWriter(env, dataset, snapshotWriter, files);
         try {
             writer.close();
-            writer.open(files.createUnlistedIncrement(), 0);
+            writer.open(files.createUnlistedIncrement(writer.firstStamp()));
             basePosition = dataset.history().position();
             first.writeBlocking();
         } catch (UncheckedIOException e) {
@@ -365,6 +367,7 @@ public final class AppendOnlyFile
         writer.closeRetired();
         files.removeAll();
         replicationInfo = null;
+        loadedStamp = AofStamp.NONE;
         lastFailed = false;
         lastSeconds = -1;
         rewriteCount = 0;
@@ -508,6 +511,27 @@ public final class AppendOnlyFile
         return writer.durabilityCondition();
     }
 
+    // ---- edge nodes
+
+    public void setStamps(AofStamp.Source source) {
+        writer.setStamps(source);
+    }
+
+    /** Returns the stamp at the end of the AOF that was loaded at start-up. */
+    public AofStamp loadedStamp() {
+        return loadedStamp;
+    }
+
+    /** Makes the current stamp and all earlier writes durable. Returns false if that is not possible now. */
+    public boolean syncStamp() {
+        return state == State.ON && writer.syncStamp();
+    }
+
+    /** Fsyncs up to a replication offset without waiting for the timer of {@code appendfsync}. */
+    public void requestFsync(long offset) {
+        writer.requestFsync(offset);
+    }
+
     // ---- rewriting
 
     public boolean isRewriting() {
@@ -567,9 +591,9 @@ public final class AppendOnlyFile
                 files.readManifest(); // the manifest is unread, or may have changed since it was read
             } else if (state == State.WAIT_REWRITE) {
                 writer.close();
-                writer.open(files.createUnlistedIncrement(), 0);
+                writer.open(files.createUnlistedIncrement(writer.firstStamp()));
             } else {
-                closedBytes += writer.open(files.createIncrement(), 0);
+                closedBytes += writer.open(files.createIncrement(writer.firstStamp()));
             }
         } catch (CorruptAofException | UncheckedIOException e) {
             onRewriteFailed(e);

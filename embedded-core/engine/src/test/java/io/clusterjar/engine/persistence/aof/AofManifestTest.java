@@ -19,9 +19,9 @@ class AofManifestTest {
 
     @Test
     void shouldTrackFilesAcrossRewrites() {
-        AofManifest manifest = AofManifest.EMPTY.withBase("log", true, 0).withIncrement("log");
+        AofManifest manifest = AofManifest.EMPTY.withBase("log", true, 0).withIncrement("log", false);
         assertThat(text(manifest)).isEqualTo("file log.1.base.rdb seq 1 type b\nfile log.1.incr.aof seq 1 type i\n");
-        manifest = manifest.withIncrement("log").withBase("log", false, 1);
+        manifest = manifest.withIncrement("log", false).withBase("log", false, 1);
         assertThat(text(manifest)).isEqualTo("""
                         file log.2.base.aof seq 2 type b
                         file log.1.base.rdb seq 1 type h
@@ -36,20 +36,21 @@ class AofManifestTest {
     /** Otherwise the new file would be deleted together with the history file. */
     @Test
     void shouldNotReuseIncrementNames() {
-        AofManifest manifest = AofManifest.EMPTY.withIncrement("log").withBase("log", true, 0);
+        AofManifest manifest = AofManifest.EMPTY.withIncrement("log", false).withBase("log", true, 0);
         assertThat(manifest.increments()).isEmpty();
         for (AofManifest known : List.of(
                 manifest,
                 parse(text(manifest)),
                 manifest.withoutHistory(),
                 AofManifest.EMPTY.withMinLastIncrement(1))) {
-            assertThat(known.withIncrement("log").newestIncrement().name()).isEqualTo("log.2.incr.aof");
+            assertThat(known.withIncrement("log", false).newestIncrement().name())
+                    .isEqualTo("log.2.incr.aof");
         }
     }
 
     @Test
     void shouldKeepNamesThatNeedQuotes() {
-        AofManifest manifest = AofManifest.EMPTY.withIncrement("my \"log\" ü\n");
+        AofManifest manifest = AofManifest.EMPTY.withIncrement("my \"log\" ü\n", false);
         assertThat(text(manifest)).isEqualTo("file \"my \\\"log\\\" \\xc3\\xbc\\x0a.1.incr.aof\" seq 1 type i\n");
         assertThat(parse(text(manifest))).isEqualTo(manifest);
     }
