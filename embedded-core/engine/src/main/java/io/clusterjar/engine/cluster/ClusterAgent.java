@@ -286,11 +286,21 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
         stateMachine.save(true);
     }
 
+    public void setGuard(ClusterGuard guard) {
+        host.setGuard(guard);
+    }
+
+    /** Returns true if the cluster is up, and this node serves its share. */
+    public boolean isOk() {
+        return state().ok() && host.guard().isServing();
+    }
+
     /** Opens the bus links, starts replication on a replica, and starts the cron. */
     public void start() {
         started = true;
         host.dropLostChannels(state());
         host.reconcileSlotsWithData(state());
+        host.guard().onStart();
         long nowMs = env.clock().nowMs();
         KnownNode master = state().myself().master();
         if (master != null && !master.ip().isEmpty()) {
@@ -358,9 +368,21 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
     void runCron() {
         try {
             stateMachine.onCron(env.clock().nowMs());
+            if (config.siteCopies() > 0) {
+                followMovedMaster();
+                host.guard().onCron();
+            }
         } catch (OutOfMemoryError e) {
             env.memory().await();
             SafeLog.log(env.log(), "Out of memory in the cluster cron; retrying", e);
+        }
+    }
+
+    /** Redis keeps dialling the old address if it has learnt the new one from gossip. */
+    private void followMovedMaster() {
+        KnownNode master = state().myself().master();
+        if (master != null && !master.ip().isEmpty() && host.isReplicating()) {
+            host.replicate(master.ip(), master.port(settings.tlsReplication()));
         }
     }
 

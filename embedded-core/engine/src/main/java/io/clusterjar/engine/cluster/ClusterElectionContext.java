@@ -129,7 +129,7 @@ final class ClusterElectionContext implements ElectionContext {
 
     @Override
     public boolean noFailover() {
-        return settings.replicaNoFailover();
+        return settings.replicaNoFailover() || !ports.mayStandForElection();
     }
 
     @Override

@@ -39,6 +39,7 @@ final class ClusterHost implements ClusterPorts {
     private final BusLinks links;
     private final KeyMigrator migrations;
     private final ClusterTrace trace;
+    private ClusterGuard guard = new ClusterGuard() {};
     private long knownFullSyncs;
 
     ClusterHost(
@@ -68,6 +69,24 @@ final class ClusterHost implements ClusterPorts {
         this.trace = trace;
     }
 
+    void setGuard(ClusterGuard rules) {
+        guard = rules;
+    }
+
+    ClusterGuard guard() {
+        return guard;
+    }
+
+    @Override
+    public boolean mayStandForElection() {
+        return guard.mayStandForElection();
+    }
+
+    @Override
+    public void onPromoted() {
+        guard.onPromoted();
+    }
+
     String nodesFile() {
         return env.config().text(ConfigKey.CLUSTER_CONFIG_FILE);
     }
@@ -83,7 +102,7 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void saveNodes(byte[] content, boolean fsync) {
-        disk.replace(nodesFile(), content, fsync);
+        disk.replace(nodesFile(), content, fsync || env.config().protectsData());
         trace.onSaved();
     }
 

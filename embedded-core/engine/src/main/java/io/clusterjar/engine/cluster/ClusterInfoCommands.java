@@ -304,7 +304,7 @@ final class ClusterInfoCommands {
             }
         }
         StringBuilder text = new StringBuilder(512);
-        field(text, "cluster_state", state.ok() ? "ok" : "fail");
+        field(text, "cluster_state", agent.isOk() ? "ok" : "fail");
         field(text, "cluster_slots_assigned", assigned);
         field(text, "cluster_slots_ok", assigned - suspected - failed);
         field(text, "cluster_slots_pfail", suspected);

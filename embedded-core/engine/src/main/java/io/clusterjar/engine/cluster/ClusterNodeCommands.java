@@ -137,6 +137,7 @@ final class ClusterNodeCommands {
             }
             if (state.myself().isReplica()) {
                 agent.stateMachine().leaveShard();
+                agent.host().guard().onShardLeft();
             }
             return applyAndReply();
         }
@@ -150,6 +151,9 @@ final class ClusterNodeCommands {
         }
         if (myself.isMaster() && (!myself.slots().isEmpty() || agent.host().hasKeys())) {
             throw new CommandError("ERR To set a master the node must be empty and without assigned slots.");
+        }
+        if (myself.isMaster() || !node.isInShardOf(myself)) {
+            agent.host().guard().onShardLeft();
         }
         agent.stateMachine().membership().replicate(node);
         return applyAndReply();
@@ -208,6 +212,7 @@ final class ClusterNodeCommands {
             throw new CommandError("ERR CLUSTER RESET can't be called with master nodes containing keys");
         }
         agent.stateMachine().reset(hard, call.nowMs());
+        agent.host().guard().onShardLeft();
         return applyAndReply();
     }
 

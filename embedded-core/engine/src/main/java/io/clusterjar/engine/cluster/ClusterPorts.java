@@ -25,6 +25,14 @@ public interface ClusterPorts extends ClusterState.SlotListener {
 
     void stopReplicating();
 
+    /** Returns false if this replica must not start an election by itself. */
+    default boolean mayStandForElection() {
+        return true;
+    }
+
+    /** Called when this replica has become a master, with its new config epoch. */
+    default void onPromoted() {}
+
     /** Called before this replica replaces its master. */
     default void onPromoting(Handover.Kind kind, KnownNode master) {}
 

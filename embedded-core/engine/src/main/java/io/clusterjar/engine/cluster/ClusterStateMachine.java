@@ -288,6 +288,7 @@ public final class ClusterStateMachine {
         if (settings.has(ClusterFeature.PROMOTION_DELETES_FOREIGN_KEYS)) {
             ports.reconcileSlotsWithData(state);
         }
+        ports.onPromoted();
     }
 
     private void replicate(KnownNode master) {

@@ -38,5 +38,13 @@ public enum InjectedBug {
     /** A sentinel adopts the master from every hello message, regardless of the configuration epoch. */
     SENTINEL_ACCEPTS_STALE_HELLO,
     /** A sentinel does not demote a replaced master when it returns. */
-    SENTINEL_DOES_NOT_DEMOTE
+    SENTINEL_DOES_NOT_DEMOTE,
+    /** The master of an edge site confirms a write without its replicas. */
+    SITE_CONFIRMS_ALONE,
+    /** The master of an edge site serves without having compared its data with a majority of the copies. */
+    SITE_NEEDS_NO_WITNESS,
+    /** A replica of an edge site follows a master with older data. */
+    SITE_REPLACES_NEWER_DATA,
+    /** A restarted node of an edge site takes part at once, although its disk may be outdated. */
+    SITE_TRUSTS_A_RESTART
 }

@@ -20,6 +20,8 @@ public interface CommandCheck {
         PERMISSIONS,
         /** Cluster redirects. */
         SLOTS,
+        /** The master of an edge site, until it is known to have every confirmed write. */
+        SITE,
         MEMORY,
         /** Writes after a failed RDB save. */
         DISK,

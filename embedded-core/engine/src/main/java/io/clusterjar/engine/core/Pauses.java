@@ -19,7 +19,9 @@ public final class Pauses {
         /** {@code SHUTDOWN}, while the replicas catch up. */
         SHUTDOWN,
         /** The handoff of an atomic slot migration. */
-        SLOT_HANDOFF
+        SLOT_HANDOFF,
+        /** The master of an edge site, until it is known to have every confirmed write. */
+        SITE
     }
 
     public enum Mode {
@@ -29,7 +31,7 @@ public final class Pauses {
     }
 
     private final long[] untilMs = new long[Purpose.values().length];
-    private final Mode[] modes = {Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE};
+    private final Mode[] modes = {Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE};
 
     interface Listener {
         /** Resumes the paused clients. */

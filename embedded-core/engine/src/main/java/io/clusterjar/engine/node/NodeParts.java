@@ -7,7 +7,6 @@ import io.clusterjar.engine.cluster.ClusterCommandSource;
 import io.clusterjar.engine.cluster.ClusterTrace;
 import io.clusterjar.engine.cluster.KeyMigrator;
 import io.clusterjar.engine.cluster.SlotDataCommands;
-import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.BlockedClients;
@@ -34,6 +33,8 @@ import io.clusterjar.engine.replication.MasterRedirects;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationCommands;
 import io.clusterjar.engine.scripting.ScriptingService;
+import io.clusterjar.engine.site.MachineGuard;
+import io.clusterjar.engine.site.SiteGuard;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -165,6 +166,7 @@ final class NodeParts {
             table.addOnFirstUse(new ClusterCommandSource(null, migrations, env), "cluster", "generic");
         }
         installLaterClusterFeatures();
+        installGuard();
         ports.timers().allowSkipping(new NodeSkipping(saving, aof, checkpoints, commands.pubSub()));
         modules = config.hasModules() ? new ModuleHost(engine, commands.info(), cluster, ports.net()) : null;
         table.rename(config);
@@ -183,17 +185,21 @@ final class NodeParts {
         if (agent == null && profile.has(ClusterFeature.STANDALONE_REDIRECTS)) {
             engine.conditions().setCheck(CommandCheck.Stage.SLOTS, new MasterRedirects(replication));
         }
-        if (agent != null && config.siteCopies() > 0) {
-            replication.commands().expectMasterId(() -> {
-                KnownNode master = agent.state().myself().master();
-                return master == null ? null : master.id();
-            });
-        }
         if (agent != null && profile.has(ClusterFeature.SHUTDOWN_FAILOVER)) {
             replication
                     .commands()
                     .exchangeNodeIds(agent::id, id -> agent.state().lookup(id) != null);
             shutdown.setVotingMasterCheck(() -> !agent.state().myself().slots().isEmpty());
+        }
+    }
+
+    private void installGuard() {
+        if (cluster != null && config.siteCopies() > 0) {
+            SiteGuard guard = new SiteGuard(engine, cluster, replication, aof, disk);
+            replication.setGuard(guard);
+            cluster.setGuard(guard);
+        } else if (config.protectsData()) {
+            replication.setGuard(new MachineGuard(engine, replication, aof));
         }
     }
 

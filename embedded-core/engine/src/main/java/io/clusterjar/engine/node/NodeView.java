@@ -89,7 +89,7 @@ public final class NodeView {
                 myself.effectiveEpoch(),
                 state.currentEpoch(),
                 myself.slots().rangeTexts(),
-                state.ok(),
+                agent.isOk(),
                 flagged(state, NodeFlag.PFAIL),
                 flagged(state, NodeFlag.FAIL));
     }

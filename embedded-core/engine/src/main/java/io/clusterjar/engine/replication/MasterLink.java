@@ -37,6 +37,9 @@ final class MasterLink implements StreamHandler {
     /** The maximum length of a handshake reply. */
     static final int MAX_LINE_BYTES = 1024;
 
+    /** The same for a replica with a guard, whose replies list nodes. */
+    private static final int MAX_GUARD_LINE_BYTES = 4096;
+
     /** The prefix of the failure reason when the master rejects {@code AUTH}. */
     static final String AUTH_FAILED = "Unable to AUTH to MASTER: ";
 
@@ -77,6 +80,10 @@ final class MasterLink implements StreamHandler {
 
         /** Returns the cluster node ID that the master must have, or null to accept any server at its address. */
         default @Nullable String expectedMasterId() {
+            return null;
+        }
+
+        default ReplicationGuard.@Nullable Replica guard() {
             return null;
         }
 
@@ -330,8 +337,9 @@ final class MasterLink implements StreamHandler {
 
     private void onHandshakeData(Stream from, byte[] bytes, int offset, int length) {
         handshake.onData(from, bytes, offset, length);
-        if (state == State.HANDSHAKE && handshake.bufferedBytes() > MAX_LINE_BYTES) {
-            drop("line of more than " + MAX_LINE_BYTES + " bytes from master " + master);
+        int limit = owner.guard() == null ? MAX_LINE_BYTES : MAX_GUARD_LINE_BYTES;
+        if (state == State.HANDSHAKE && handshake.bufferedBytes() > limit) {
+            drop("line of more than " + limit + " bytes from master " + master);
         }
     }
 
@@ -368,6 +376,8 @@ final class MasterLink implements StreamHandler {
         MASTER_ID,
         OPTION,
         LAST_OPTION,
+        FIRST_OF_GUARD,
+        SECOND_OF_GUARD,
         PSYNC
     }
 
@@ -393,9 +403,29 @@ final class MasterLink implements StreamHandler {
             case AUTH -> onAuthReply(reply);
             case MASTER_ID -> onMasterIdReply(reply);
             case OPTION -> {} // an old master may not know the option
-            case LAST_OPTION -> request(Step.PSYNC, psync());
+            case LAST_OPTION, FIRST_OF_GUARD, SECOND_OF_GUARD -> continueAfter(step, text(reply));
             case PSYNC -> onPsyncReply(reply);
         }
+    }
+
+    /** Sends {@code PSYNC}, after the requests of the guard. */
+    private void continueAfter(Step step, String reply) {
+        ReplicationGuard.Replica guard = owner.guard();
+        if (guard != null && step == Step.LAST_OPTION) {
+            request(Step.FIRST_OF_GUARD, guard.firstRequest().toArray(new String[0]));
+            return;
+        } else if (guard != null) {
+            ReplicationGuard.Replica.Step next =
+                    step == Step.FIRST_OF_GUARD ? guard.onFirstReply(reply) : guard.onSecondReply(reply);
+            if (!next.refusal().isEmpty()) {
+                drop(next.refusal());
+                return;
+            } else if (!next.request().isEmpty()) {
+                request(Step.SECOND_OF_GUARD, next.request().toArray(new String[0]));
+                return;
+            }
+        }
+        request(Step.PSYNC, psync());
     }
 
     private void onPingReply(RespValue reply) {

@@ -193,6 +193,14 @@ final class ReplicaRole implements MasterLink.Owner {
         }
     }
 
+    void reconnect() {
+        MasterLink current = link;
+        if (current != null && !current.isLoading() && !hasPendingCommands()) {
+            current.drop("The master does not receive this replica's acknowledgements");
+            connectIfNeeded();
+        }
+    }
+
     void unsetMaster() {
         closeLink();
         master = null;
@@ -225,7 +233,8 @@ final class ReplicaRole implements MasterLink.Owner {
 
     private void connect(boolean wasInSync) {
         Address to = master;
-        if (to != null) {
+        ReplicationGuard.Replica guard = guard();
+        if (to != null && (guard == null || guard.mayConnect())) {
             linkLog.connecting(to, wasInSync);
             link = new MasterLink(this, net, to);
         }
@@ -274,8 +283,12 @@ final class ReplicaRole implements MasterLink.Owner {
             relayApplied();
             String applied = Long.toString(replication.offset());
             long fsynced = replication.fsyncedOffset();
+            ReplicationGuard.Replica guard = guard();
+            String term = guard == null || fsynced < 0 ? null : guard.ackedTerm();
             if (fsynced < 0) {
                 current.send("REPLCONF", "ACK", applied);
+            } else if (term != null) {
+                current.send("REPLCONF", "ACK", applied, "FACK", Long.toString(fsynced), "TERM", term);
             } else {
                 current.send("REPLCONF", "ACK", applied, "FACK", Long.toString(fsynced));
             }
@@ -283,6 +296,12 @@ final class ReplicaRole implements MasterLink.Owner {
     }
 
     // ---- link callbacks
+
+    @Override
+    public ReplicationGuard.@Nullable Replica guard() {
+        ReplicationGuard guard = replication.guard();
+        return guard == null ? null : guard.replica();
+    }
 
     @Override
     public ServerConfig config() {
@@ -340,6 +359,10 @@ final class ReplicaRole implements MasterLink.Owner {
         if (mode == SnapshotLoader.Mode.FLUSH_FIRST) {
             canPartialResync = false; // until now the old data was intact and allowed a partial resync
             dataCurrentAtMs = 0;
+            ReplicationGuard.Replica guard = guard();
+            if (guard != null) {
+                guard.onDataDiscarded();
+            }
             replication.replicas().disconnectAll();
             replication.replState().closeBacklog(); // sub-replicas need a full resync too, even if loading fails
         }
@@ -367,6 +390,10 @@ final class ReplicaRole implements MasterLink.Owner {
         replication.replicas().disconnectAll();
         dataset.history().onResynced(offset);
         replication.replState().setFromMaster(id, offset, replication.config().number(ConfigKey.REPL_BACKLOG_SIZE));
+        ReplicationGuard.Replica guard = guard();
+        if (guard != null) {
+            guard.onSnapshotLoaded();
+        }
         dataset.notifyReceived();
         streamDb = SnapshotLoading.streamDatabase(dataset, replication, loaded);
         fullSyncs++;
@@ -392,6 +419,10 @@ final class ReplicaRole implements MasterLink.Owner {
         backoff.reset();
         if (link != null) {
             masterClient(link); // the master counts as a client even before it sends a command
+        }
+        ReplicationGuard.Replica guard = guard();
+        if (guard != null) {
+            guard.onConnected();
         }
     }
 

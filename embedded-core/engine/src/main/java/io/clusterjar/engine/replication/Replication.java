@@ -74,7 +74,9 @@ public final class Replication
     private Timers.@Nullable Timer cron;
     private @Nullable LongSupplier fsyncedOffsetSource;
     private @Nullable LongSupplier minSyncDelaySource;
+    private @Nullable ReplicationGuard guard;
     private boolean started;
+    private String getAckArgument = "*";
     private boolean acksRequested;
     private long cronTicks;
 
@@ -224,7 +226,8 @@ public final class Replication
         return minSyncDelaySource == null ? configuredMs : Math.max(configuredMs, minSyncDelaySource.getAsLong());
     }
 
-    long fsyncedOffset() {
+    /** Returns the offset that the local AOF has fsynced, or -1. */
+    public long fsyncedOffset() {
         return fsyncedOffsetSource == null ? -1 : fsyncedOffsetSource.getAsLong();
     }
 
@@ -232,6 +235,43 @@ public final class Replication
     @Override
     public void onAofFsynced() {
         waiters.unblockReady();
+        if (guard != null) {
+            guard.onFsynced();
+        }
+    }
+
+    // ---- edge machines
+
+    public void setGuard(ReplicationGuard rules) {
+        guard = rules;
+    }
+
+    @Nullable
+    ReplicationGuard guard() {
+        return guard;
+    }
+
+    /** Connects a replica that its guard had kept from it. */
+    public void connectToMaster() {
+        replicaRole.connectIfNeeded();
+    }
+
+    /** Replaces the connection to the master, which may be dead. */
+    public void reconnect() {
+        replicaRole.reconnect();
+    }
+
+    /** Sends {@code REPLCONF ACK} to the master. */
+    public void acknowledge() {
+        replicaRole.sendAck();
+    }
+
+    public boolean isResyncing() {
+        return replicaRole.isResyncing();
+    }
+
+    public void disconnectReplicas() {
+        replicas.disconnectAll();
     }
 
     long nowMs() {
@@ -354,6 +394,9 @@ public final class Replication
         flush();
         replicaRole.replicateFrom(master);
         conditions.refresh();
+        if (guard != null) {
+            guard.onRoleChanged();
+        }
         execution.pauses().end(Pauses.Purpose.MIGRATE); // the keys now belong to the master
         if (!config.profile().has(ClusterFeature.BLOCKED_CLIENT_REDIRECTS)) {
             blockedClients.onRoleChanged();
@@ -378,6 +421,9 @@ public final class Replication
                         + replState.secondaryOffset() + ". New replication ID is " + replState.id());
         replicas.disconnectAll();
         backlogExpiry.restart();
+        if (guard != null) {
+            guard.onRoleChanged();
+        }
     }
 
     /** Resets to a master with no replicas, no backlog and a new replication ID. */
@@ -534,16 +580,23 @@ public final class Replication
         acksRequested = true;
     }
 
+    /** Schedules {@code REPLCONF GETACK} with an argument for the guards of the replicas. */
+    public void scheduleGetAck(String argument) {
+        acksRequested = true;
+        getAckArgument = argument;
+    }
+
     /** Sends the request of {@link #scheduleGetAck} now, unless the stream is paused. */
     public void sendScheduledGetAck() {
         if (acksRequested && !isStreamPaused()) {
             acksRequested = false;
-            sendGetAck();
+            sendGetAck(getAckArgument);
+            getAckArgument = "*";
         }
     }
 
     /** Returns true during a pause in which the offset must not advance, so that replicas can catch up. */
-    private boolean isStreamPaused() {
+    public boolean isStreamPaused() {
         Pauses pauses = execution.pauses();
         return pauses.isActive(Pauses.Purpose.FAILOVER)
                 || pauses.isActive(Pauses.Purpose.SHUTDOWN)
@@ -552,8 +605,13 @@ public final class Replication
 
     /** Appends {@code REPLCONF GETACK} to the stream. */
     public void sendGetAck() {
+        sendGetAck("*");
+    }
+
+    /** Appends {@code REPLCONF GETACK} with an argument, which only the guard of a replica reads. */
+    public void sendGetAck(String argument) {
         if (!isReplica() && replicas.countOnline() > 0) {
-            replState.append(-1, Args.of(bytes("REPLCONF"), bytes("GETACK"), bytes("*")));
+            replState.append(-1, Args.of(bytes("REPLCONF"), bytes("GETACK"), bytes(argument)));
         }
     }
 

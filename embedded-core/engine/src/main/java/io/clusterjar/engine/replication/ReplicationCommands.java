@@ -9,6 +9,7 @@ import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.command.Timeouts;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.NodeEnvironment;
@@ -118,6 +119,10 @@ public final class ReplicationCommands implements CommandGroup {
         if (replication.isReplica() && !replication.isMasterLinkUp()) {
             throw new CommandError("NOMASTERLINK Can't SYNC while not connected with my master");
         }
+        ReplicationGuard guard = replication.guard();
+        if (guard != null && !guard.mayFeedReplicas()) {
+            throw new CommandError("NOMASTERLINK Can't SYNC before my data is known to be the newest");
+        }
         if (link.connection().hasPendingOutput()) {
             throw new CommandError("ERR SYNC and PSYNC are invalid with pending output");
         }
@@ -131,11 +136,20 @@ public final class ReplicationCommands implements CommandGroup {
         if (args.count() % 2 == 0) {
             throw CommandError.syntax();
         }
+        ReplicationGuard guard = replication.guard();
+        CallOutcome guarded = guard == null ? null : guard.run(call);
+        if (guarded != null) {
+            return guarded;
+        }
         for (int i = 1; i < args.count(); i += 2) {
             if (args.is(i, "ack")) {
                 return acknowledge(call, i);
             }
             if (args.is(i, "getack")) {
+                ReplicationGuard.Replica rules = replication.replicaRole().guard();
+                if (rules != null && call.connection().kind() == Caller.Kind.MASTER) {
+                    rules.onGetAck(args.text(i + 1));
+                }
                 replication.replicaRole().sendAck();
                 return call.noReply();
             }
@@ -154,6 +168,11 @@ public final class ReplicationCommands implements CommandGroup {
                     link.onFsyncAck(NumericArgs.parseLong(args, index + 3));
                 }
                 replication.replicas().onAck(link, NumericArgs.parseLong(args, index + 1));
+                ReplicationGuard guard = replication.guard();
+                if (guard != null && link.isOnline()) {
+                    String term = index + 5 < args.count() && args.is(index + 4, "term") ? args.text(index + 5) : "";
+                    guard.onAck(call.connection(), term, link.ackOffset(), link.fsyncedOffset());
+                }
             } catch (CommandError notANumber) {
                 return call.noReply(); // as in Redis, an ACK never gets a reply
             }

@@ -98,7 +98,7 @@ public final class KnownNode extends PeerState {
         return isMaster() && !slots.isEmpty();
     }
 
-    boolean isInShardOf(KnownNode other) {
+    public boolean isInShardOf(KnownNode other) {
         return shardId.equals(other.shardId);
     }
 

@@ -1,0 +1,24 @@
+package io.clusterjar.engine.cluster;
+
+/** The cluster's side of the rules of an edge site. The defaults are the behaviour of Redis. */
+public interface ClusterGuard {
+    /** Called when the data is loaded, before replication and gossip begin. */
+    default void onStart() {}
+
+    default void onCron() {}
+
+    /** Called when this replica has become a master, with its new config epoch. */
+    default void onPromoted() {}
+
+    /** Called when a command has reset this node, or has assigned it to another shard. */
+    default void onShardLeft() {}
+
+    default boolean mayStandForElection() {
+        return true;
+    }
+
+    /** Returns false for a master that rejects clients although the cluster is up. */
+    default boolean isServing() {
+        return true;
+    }
+}

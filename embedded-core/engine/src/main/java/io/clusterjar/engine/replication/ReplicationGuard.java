@@ -1,0 +1,78 @@
+package io.clusterjar.engine.replication;
+
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.EngineCall;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The replication's side of the rules of an edge machine. Other nodes have no guard. */
+public interface ReplicationGuard {
+    /** Runs a {@code REPLCONF} that is meant for the guard, or returns null. */
+    @Nullable
+    CallOutcome run(EngineCall call);
+
+    /** Called after this node has become a master, or the replica of another master. */
+    void onRoleChanged();
+
+    /** Called when the offset that the local AOF has fsynced changes. */
+    void onFsynced();
+
+    default boolean mayFeedReplicas() {
+        return true;
+    }
+
+    /** Called for {@code REPLCONF ACK}. {@code term} is what {@link Replica#ackedTerm} returned, or empty. */
+    default void onAck(Connection replica, String term, long offset, long fsyncedOffset) {}
+
+    /** Returns null if this node follows any master, as Redis does. */
+    default @Nullable Replica replica() {
+        return null;
+    }
+
+    /** Adds two requests to the handshake with a master, and follows the state of the data. */
+    interface Replica {
+        /**
+         * What follows a reply: another request, the end of the attempt, or else {@code PSYNC}.
+         *
+         * @param request the next request, or empty
+         * @param refusal the reason to close the link, or empty
+         */
+        record Step(List<String> request, String refusal) {
+            public static final Step SYNCHRONISE = new Step(List.of(), "");
+
+            public static Step ask(List<String> request) {
+                return new Step(request, "");
+            }
+
+            public static Step refuse(String reason) {
+                return new Step(List.of(), reason);
+            }
+        }
+
+        boolean mayConnect();
+
+        List<String> firstRequest();
+
+        /** Receives the text of a status reply, or of an error with its leading {@code -}. */
+        Step onFirstReply(String reply);
+
+        Step onSecondReply(String reply);
+
+        /** Called when a full resync removes the data from memory. */
+        void onDataDiscarded();
+
+        /** Called when a full resync has replaced the data, before the AOF is rewritten. */
+        void onSnapshotLoaded();
+
+        /** Called when the command stream begins. */
+        void onConnected();
+
+        /** Receives the argument of the master's {@code REPLCONF GETACK}. */
+        void onGetAck(String argument);
+
+        /** Returns the term to add to {@code REPLCONF ACK}, or null. */
+        @Nullable
+        String ackedTerm();
+    }
+}

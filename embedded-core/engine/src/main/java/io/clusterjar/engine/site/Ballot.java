@@ -1,0 +1,47 @@
+package io.clusterjar.engine.site;
+
+import java.util.Comparator;
+
+/**
+ * The number of a term. No two masters use the same one.
+ *
+ * @param epoch the config epoch of the master
+ * @param master the {@linkplain Term#memberOf short ID} of the master
+ * @param sequence counts the terms of one master in one epoch
+ */
+public record Ballot(long epoch, String master, long sequence) implements Comparable<Ballot> {
+    public static final Ballot NONE = new Ballot(0, "", 0);
+
+    private static final Comparator<Ballot> ORDER = Comparator.comparingLong(Ballot::epoch)
+            .thenComparing(Ballot::master)
+            .thenComparingLong(Ballot::sequence);
+
+    /** Parses the result of {@link #toString}, or throws an {@link IllegalArgumentException}. */
+    static Ballot parse(String text) {
+        String[] fields = Term.split(text, "\\.", 3);
+        return new Ballot(Long.parseLong(fields[0]), fields[1], Long.parseLong(fields[2]));
+    }
+
+    Ballot next() {
+        return new Ballot(epoch, master, sequence + 1);
+    }
+
+    public boolean isAfter(Ballot other) {
+        return compareTo(other) > 0;
+    }
+
+    /** Returns true if both belong to the same master and epoch. */
+    public boolean hasMasterOf(Ballot other) {
+        return epoch == other.epoch && master.equals(other.master);
+    }
+
+    @Override
+    public int compareTo(Ballot other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return epoch + "." + master + "." + sequence;
+    }
+}

@@ -1,0 +1,116 @@
+package io.clusterjar.engine.site;
+
+import io.clusterjar.engine.core.Connection;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The progress of the replicas that a master has accepted. Time is counted in ticks of the cluster cron, so that
+ * neither a clock step nor skipped idle time looks like lag. Confined to the node's thread.
+ */
+final class Followers {
+    /** The lag and the silence that a replica may have. It acknowledges once a second. */
+    static final int MAX_LAG_TICKS = 40;
+
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    private static final class Follower {
+        final String id;
+        Ballot durable = Ballot.NONE;
+        Ballot announced = Ballot.NONE;
+        long offset = -1;
+        long fsyncedOffset = -1;
+        long progressTick = NEVER;
+        /** The last tick at which the master had no more than this replica has now. */
+        long currentTick = NEVER;
+        /** The master's offsets at {@link #targetTick}. */
+        long targetOffset;
+
+        long targetFsyncOffset = -1;
+        long targetTick = NEVER;
+
+        Follower(String id) {
+            this.id = id;
+        }
+    }
+
+    private final Map<Connection, Follower> followers = new LinkedHashMap<>();
+    private long ticks;
+
+    void add(Connection connection, String id) {
+        if (followers.put(connection, new Follower(id)) == null) {
+            connection.onClosed(() -> followers.remove(connection));
+        }
+    }
+
+    void clear() {
+        followers.clear();
+    }
+
+    void onTick() {
+        ticks++;
+    }
+
+    /**
+     * Records an acknowledgement.
+     *
+     * @param masterOffset the end of the stream
+     * @param fsyncOffset the offset up to which the master has asked for an fsync
+     */
+    void onAck(Connection connection, Ballot durable, long offset, long fsynced, long masterOffset, long fsyncOffset) {
+        Follower follower = followers.get(connection);
+        if (follower == null) {
+            return;
+        }
+        if (offset > follower.offset || offset >= masterOffset) {
+            follower.progressTick = ticks;
+        }
+        follower.durable = durable;
+        follower.offset = offset;
+        follower.fsyncedOffset = fsynced;
+        if (offset >= follower.targetOffset && fsynced >= follower.targetFsyncOffset) {
+            follower.currentTick = offset >= masterOffset && fsynced >= fsyncOffset ? ticks : follower.targetTick;
+            follower.targetOffset = masterOffset;
+            follower.targetFsyncOffset = fsyncOffset;
+            follower.targetTick = ticks;
+        }
+    }
+
+    /** Returns true once if a replica that receives the stream has not been sent this term. */
+    boolean pollUninformed(Ballot ballot) {
+        boolean found = false;
+        for (Follower follower : followers.values()) {
+            if (follower.offset >= 0 && !follower.announced.equals(ballot)) {
+                follower.announced = ballot;
+                found = true;
+            }
+        }
+        return found;
+    }
+
+    /** Returns the replicas that have fsynced the term, and the stream up to an offset. */
+    List<String> stored(Ballot ballot, long offset) {
+        return ids(follower -> follower.durable.equals(ballot) && follower.fsyncedOffset >= offset);
+    }
+
+    List<String> current(Ballot ballot) {
+        return ids(follower -> follower.durable.hasMasterOf(ballot) && ticks - follower.currentTick <= MAX_LAG_TICKS);
+    }
+
+    List<String> moving() {
+        return ids(follower -> ticks - follower.progressTick <= MAX_LAG_TICKS);
+    }
+
+    private List<String> ids(Predicate<Follower> condition) {
+        List<String> ids = new ArrayList<>();
+        for (Follower follower : followers.values()) {
+            if (condition.test(follower) && !ids.contains(follower.id) && ids.size() < 2 * Term.MAX_MEMBERS) {
+                ids.add(follower.id);
+            }
+        }
+        return ids;
+    }
+}

@@ -1,0 +1,50 @@
+package io.clusterjar.engine.site;
+
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.replication.Replication;
+import io.clusterjar.engine.replication.ReplicationGuard;
+import org.jspecify.annotations.Nullable;
+
+/** The guard of an edge machine without peers. Its node is the only copy, and confirms a write by one fsync. */
+public final class MachineGuard implements ReplicationGuard {
+    private static final String CONFIRM = SiteRequest.CONFIRM + " ";
+
+    private final Replication replication;
+    private final Confirmations confirmations;
+
+    public MachineGuard(Engine engine, Replication replication, AppendOnlyFile aof) {
+        this.replication = replication;
+        confirmations = new Confirmations(engine, replication, aof, null);
+    }
+
+    @Override
+    public @Nullable CallOutcome run(EngineCall call) {
+        if (call.args().count() != 3
+                || !call.args().is(1, SiteRequest.OPTION)
+                || !call.args().text(2).startsWith(CONFIRM)) {
+            return null;
+        }
+        try {
+            return confirmations.confirm(
+                    call, Long.parseLong(call.args().text(2).substring(CONFIRM.length())));
+        } catch (NumberFormatException e) {
+            throw CommandError.syntax();
+        }
+    }
+
+    @Override
+    public void onRoleChanged() {
+        if (replication.isReplica()) {
+            confirmations.onDemoted();
+        }
+    }
+
+    @Override
+    public void onFsynced() {
+        confirmations.check();
+    }
+}

@@ -1,0 +1,263 @@
+package io.clusterjar.engine.site;
+
+import io.clusterjar.engine.cluster.ClusterAgent;
+import io.clusterjar.engine.cluster.ClusterGuard;
+import io.clusterjar.engine.cluster.gossip.ClusterState;
+import io.clusterjar.engine.cluster.gossip.KnownNode;
+import io.clusterjar.engine.command.CallOutcome;
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.core.Connection;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.replication.Replication;
+import io.clusterjar.engine.replication.ReplicationGuard;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the rules of a site to one node's replication, cluster state and commands. Confined to its thread. */
+public final class SiteGuard implements ReplicationGuard, ClusterGuard {
+    private final Engine engine;
+    private final ClusterAgent cluster;
+    private final Replication replication;
+    private final Copy copy;
+    private final MasterRules master;
+    private final ReplicaRules replica;
+    private final Confirmations confirmations;
+    private final ServingCheck serving;
+    private boolean started;
+    private boolean held = true;
+    private boolean wasReplica;
+
+    public SiteGuard(Engine engine, ClusterAgent cluster, Replication replication, AppendOnlyFile aof, Disk disk) {
+        this.engine = engine;
+        this.cluster = cluster;
+        this.replication = replication;
+        copy = new Copy(disk, aof, replication, this::isLeading);
+        master = new MasterRules(engine, copy, replication);
+        replica = new ReplicaRules(engine, copy, replication, aof, this::id, () -> held);
+        confirmations = new Confirmations(engine, replication, aof, master);
+        serving = new ServingCheck(engine.conditions(), engine.execution().pauses());
+        replication.commands().expectMasterId(() -> {
+            KnownNode known = myself().master();
+            return known == null ? null : known.id();
+        });
+    }
+
+    private KnownNode myself() {
+        return cluster.state().myself();
+    }
+
+    private boolean isLeading() {
+        return master.isActive();
+    }
+
+    private String id() {
+        return Term.memberOf(cluster.id());
+    }
+
+    // ---- cluster events
+
+    @Override
+    public void onStart() {
+        if (!copy.load()) {
+            engine.env().log().warning("The file with the latest term that this node has followed is damaged");
+        }
+        started = true;
+        master.reset();
+        replica.reset();
+        serving.open();
+        wasReplica = myself().isReplica();
+        held = (wasReplica || hasShard()) && !engine.env().config().isInjected(InjectedBug.SITE_TRUSTS_A_RESTART);
+        update(false);
+    }
+
+    /** Returns false for a master that is free to take any role. */
+    private boolean hasShard() {
+        return copy.term() != null
+                || !myself().slots().isEmpty()
+                || !cluster.state().openSlots().isEmpty();
+    }
+
+    /** Begins a term if one is due, and lets a master serve exactly while it has one. */
+    private void update(boolean promoted) {
+        if (replication.isReplica() || myself().isReplica() || !hasShard()) {
+            serving.open();
+            return;
+        }
+        master.propose(id(), myself().configEpoch());
+        if (!held) {
+            master.tryToBegin();
+        }
+        if (master.isActive()) {
+            serving.open();
+        } else {
+            serving.close(promoted);
+        }
+    }
+
+    @Override
+    public void onCron() {
+        master.onTick();
+        serving.onTick();
+        if (!engine.execution().isSuspended()) { // the AOF lacks the writes of a running script
+            update(false);
+            master.advance();
+        }
+    }
+
+    @Override
+    public void onShardLeft() {
+        master.reset();
+        replica.reset();
+        copy.clear();
+        held = false;
+    }
+
+    @Override
+    public boolean mayStandForElection() {
+        return !held && replica.hasData();
+    }
+
+    @Override
+    public boolean isServing() {
+        return serving.isOpen();
+    }
+
+    // ---- replication events
+
+    @Override
+    public void onRoleChanged() {
+        if (!started || wasReplica == replication.isReplica()) {
+            return;
+        }
+        wasReplica = replication.isReplica();
+        master.reset();
+        if (wasReplica) {
+            confirmations.onDemoted();
+            serving.open();
+        } else {
+            serving.close(true); // the cluster state has yet to show the promotion
+        }
+    }
+
+    @Override
+    public void onPromoted() {
+        update(true);
+    }
+
+    @Override
+    public Replica replica() {
+        return replica;
+    }
+
+    @Override
+    public boolean mayFeedReplicas() {
+        return serving.isOpen();
+    }
+
+    @Override
+    public void onAck(Connection connection, String term, long offset, long fsyncedOffset) {
+        try {
+            master.onAck(connection, term.isEmpty() ? Ballot.NONE : Ballot.parse(term), offset, fsyncedOffset);
+        } catch (IllegalArgumentException e) {
+            throw CommandError.syntax();
+        }
+        if (!engine.execution().isSuspended()) {
+            master.advance();
+        }
+        confirmations.check();
+    }
+
+    @Override
+    public void onFsynced() {
+        confirmations.check();
+        replica.onFsynced();
+    }
+
+    // ---- requests
+
+    @Override
+    public @Nullable CallOutcome run(EngineCall call) {
+        if (call.args().count() != 3 || !call.args().is(1, SiteRequest.OPTION)) {
+            return null;
+        } else if (!started || replication.isLoading()) {
+            throw new CommandError("LOADING Redis is loading the dataset in memory");
+        } else if (engine.execution().isSuspended()
+                || call.connection().session().inTransaction()) {
+            throw new CommandError("BUSY This request cannot run during a script or a transaction");
+        }
+        String[] words = call.args().text(2).split(" ", -1);
+        try {
+            return run(call, SiteRequest.valueOf(words[0]), List.of(words).subList(1, words.length));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw CommandError.syntax();
+        }
+    }
+
+    private CallOutcome run(EngineCall call, SiteRequest request, List<String> arguments) {
+        switch (request) {
+            case STATUS -> {
+                update(false);
+                return call.reply().status(master.status(state()).toString());
+            }
+            case FOLLOW -> {
+                return follow(call, arguments);
+            }
+            case CONFIRM -> {
+                return confirmations.confirm(call, Long.parseLong(arguments.get(0)));
+            }
+            case RELEASE -> {
+                held = false;
+                replication.connectToMaster();
+            }
+            case LOST -> master.setLost(Term.parseIds(arguments.get(0)));
+            case MEMBERS -> master.changeMembers(Ballot.parse(arguments.get(0)), Term.parseIds(arguments.get(1)));
+            case RAISE -> raiseEpoch(Long.parseLong(arguments.get(0)));
+            case RECONNECT -> replication.reconnect();
+        }
+        update(false);
+        master.advance();
+        confirmations.check();
+        return call.reply().ok();
+    }
+
+    private CopyStatus.State state() {
+        if (held) {
+            return CopyStatus.State.HELD;
+        } else if (!myself().isReplica()) {
+            return master.isActive() || !hasShard() ? CopyStatus.State.ACTIVE : CopyStatus.State.WAITING;
+        } else if (replication.isResyncing()) {
+            return CopyStatus.State.SYNCING;
+        }
+        return replica.isIncomplete() ? CopyStatus.State.INCOMPLETE : CopyStatus.State.REPLICA;
+    }
+
+    private CallOutcome follow(EngineCall call, List<String> arguments) {
+        if (held || myself().isReplica() || !hasShard()) {
+            throw new CommandError("NOMASTERLINK This node is not the master of a shard");
+        }
+        String id = Term.parseIds(arguments.get(0)).get(0);
+        Ballot promise = Ballot.parse(arguments.get(1));
+        CopyPosition position = CopyPosition.parse(arguments.get(2));
+        try {
+            master.admit(call.connection(), id, promise, position);
+        } finally {
+            update(false);
+        }
+        return master.awaitTerm(call);
+    }
+
+    private void raiseEpoch(long above) {
+        ClusterState state = cluster.state();
+        if (myself().isMaster()) {
+            state.currentEpoch(Math.max(state.currentEpoch(), above));
+            state.bumpEpoch();
+            cluster.stateMachine().save(true);
+            cluster.broadcastPong();
+            master.restart(id(), myself().configEpoch());
+        }
+    }
+}

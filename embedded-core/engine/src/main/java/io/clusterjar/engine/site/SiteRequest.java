@@ -1,0 +1,40 @@
+package io.clusterjar.engine.site;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The requests between the nodes, drivers and clients of an edge site. Each is one option of {@code REPLCONF}, which
+ * needs administrative rights, and which other servers reject with {@link #UNSUPPORTED}.
+ */
+public enum SiteRequest {
+    /** Returns a {@link CopyStatus}. */
+    STATUS,
+    /** {@code ID PROMISE POSITION}: asks a master to accept a replica, and returns its position once it serves. */
+    FOLLOW,
+    /** {@code TIMEOUT_MS}: waits until a majority of the copies has fsynced the connection's previous command. */
+    CONFIRM,
+    /** Lets a node take part after a restart. */
+    RELEASE,
+    /** {@code IDS}: names the members whose disks are gone. */
+    LOST,
+    /** {@code BALLOT IDS}: replaces the members, unless that term has ended. */
+    MEMBERS,
+    /** {@code EPOCH}: gives a master a config epoch above this one and all that it knows. */
+    RAISE,
+    /** Replaces a replica's connection to its master. */
+    RECONNECT;
+
+    public static final String UNSUPPORTED = "ERR Unrecognized REPLCONF option";
+
+    static final String OPTION = "clusterjar-site";
+
+    /** Returns the command. An argument contains no space. */
+    public List<String> command(Object... arguments) {
+        return List.of(
+                "REPLCONF",
+                OPTION,
+                name() + Arrays.stream(arguments).map(each -> " " + each).collect(Collectors.joining()));
+    }
+}
