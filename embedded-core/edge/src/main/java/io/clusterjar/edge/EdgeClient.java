@@ -73,6 +73,21 @@ public final class EdgeClient {
     }
 
     /**
+     * Returns a client whose writes are <em>confirmed</em>: each returns only after a majority of the copies of its key
+     * has fsynced it. A site keeps a confirmed write through crashes, power cuts, partitions and the loss of one disk. The
+     * copies fsync at once, whatever {@code appendfsync} is. A machine without peers is its own majority.
+     *
+     * <p>A write that is not confirmed within the timeout throws {@link UnconfirmedWriteException}, and is not undone.
+     * With {@code replicas(2)}, writes are confirmed while one machine is away. With {@code replicas(1)}, they are not.
+     *
+     * @throws IllegalArgumentException if combined with {@link #waitingForReplicas}
+     * @since 0.2.0
+     */
+    public EdgeClient waitingForMajority() {
+        return new EdgeClient(sessions, options.withMajority());
+    }
+
+    /**
      * Executes a command on the master of its first key. A command without a key, such as {@code SCAN}, runs on one node
      * of this machine, if possible a master.
      *

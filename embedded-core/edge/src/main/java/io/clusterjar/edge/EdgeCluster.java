@@ -28,4 +28,13 @@ public final class EdgeCluster {
     public static void removeMachine(Upstream member, String peer) {
         ClusterMember.resize(Objects.requireNonNull(member, "member").settings(), peer, false);
     }
+
+    /**
+     * Does what {@link EdgeRedis#acceptDataLoss} does.
+     *
+     * @param member a running machine of the cluster, with a login that all machines accept
+     */
+    public static void acceptDataLoss(Upstream member) {
+        ClusterMember.acceptDataLoss(Objects.requireNonNull(member, "member").settings());
+    }
 }

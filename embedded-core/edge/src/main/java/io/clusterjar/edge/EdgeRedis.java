@@ -121,6 +121,20 @@ public final class EdgeRedis implements AutoCloseable {
         member("removeMachine").resize(peer, false);
     }
 
+    /**
+     * Gives up the data of all machines that do not answer now, so that the others serve every slot again. Each shard
+     * continues from its newest reachable copy, or empty if it has none. <b>This can lose confirmed writes.</b> Call it
+     * only if {@link #health()} names it, and if those machines will not return. Empty their directories before they start
+     * again.
+     *
+     * @throws io.clusterjar.ClusterjarException if a slot is still not served after two minutes
+     * @throws IllegalStateException if this machine has no peers
+     * @since 0.2.0
+     */
+    public void acceptDataLoss() {
+        member("acceptDataLoss").acceptDataLoss();
+    }
+
     /** Starts to take part in a cluster. The member closes first, so the client works during the handover. */
     EdgeRedis join(ClusterSettings cluster, boolean shared) {
         try {

@@ -46,6 +46,8 @@ final class ClusterDriver {
     private final long nodeTimeoutMs;
     /** The time before which a step is not repeated. */
     private final Map<String, Long> retryAtMs = new HashMap<>();
+    /** The time from which every plan has contained a step. */
+    private final Map<String, Long> plannedSinceMs = new HashMap<>();
     /** The time from which each replica of this machine has been seen as one, by node ID. */
     private final Map<String, Long> replicaSinceMs = new HashMap<>();
 
@@ -126,6 +128,11 @@ final class ClusterDriver {
 
     /** Returns the first failure, or an empty string. */
     private String execute(Plan plan, Map<Address, Server> local) {
+        Set<String> planned = new HashSet<>();
+        plan.steps().forEach(step -> planned.add(keyOf(step)));
+        plannedSinceMs.keySet().retainAll(planned);
+        planned.forEach(key -> plannedSinceMs.putIfAbsent(key, access.nowMs()));
+        String failure = "";
         for (Step step : plan.steps()) {
             Server node = local.get(step.node().address());
             try {
@@ -136,10 +143,15 @@ final class ClusterDriver {
                     listener.onStep(node, step.event(), step.followsLoss());
                 }
             } catch (IOException e) {
-                return step + " failed: " + e.getMessage();
+                failure = failure.isEmpty() ? step + " failed: " + e.getMessage() : failure;
+                local.remove(step.node().address()); // its later steps may depend on this one
             }
         }
-        return "";
+        return failure;
+    }
+
+    private static String keyOf(Step step) {
+        return step + " " + step.node().id() + " " + step.node().self().epoch();
     }
 
     /**
@@ -148,7 +160,9 @@ final class ClusterDriver {
      */
     private boolean isTooEarly(Step step, Plan plan) {
         long nowMs = access.nowMs();
-        if (step.event().equals(Step.RAISES_EPOCH)) {
+        if (nowMs - plannedSinceMs.getOrDefault(keyOf(step), nowMs) < step.patience() * nodeTimeoutMs) {
+            return true;
+        } else if (step.event().equals(Step.RAISES_EPOCH)) {
             return !pending.equals(plan.pending()) || nowMs - changedAtMs < 4 * nodeTimeoutMs;
         }
         return step.isManualFailover()
@@ -163,7 +177,7 @@ final class ClusterDriver {
         long delayMs = step.isManualFailover()
                 ? 4 * nodeTimeoutMs + FAILOVER_RETRY_MS
                 : step.command().contains("FAILOVER") ? FAILOVER_RETRY_MS : RETRY_MS;
-        String key = step + " " + step.node().id() + " " + step.node().self().epoch();
+        String key = keyOf(step);
         if (retryAtMs.putIfAbsent(key, nowMs + delayMs) != null) {
             return false;
         }
@@ -194,8 +208,10 @@ final class ClusterDriver {
             if (first && !seen.isComplete()) { // the connection to a peer that has just restarted fails once
                 seen = observer.observe(own);
             }
-            Plan plan = findOwnNodes(seen).isEmpty() ? Plan.SETTLED : Handover.plan(seen, Objects.requireNonNull(own));
-            String unfinished = plan.pending();
+            Map<Address, Server> local = findOwnNodes(seen);
+            Plan plan = local.isEmpty() ? Plan.SETTLED : Handover.plan(seen, Objects.requireNonNull(own));
+            String failure = execute(Leadership.plan(seen).and(Members.plan(seen, settings.replicas())), local);
+            String unfinished = plan.pending() + (plan.isSettled() || failure.isEmpty() ? "" : " (" + failure + ")");
             try {
                 for (Step step : plan.steps()) {
                     send(step);

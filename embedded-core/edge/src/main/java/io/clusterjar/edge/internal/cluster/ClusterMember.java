@@ -11,7 +11,6 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.internal.client.SocketConnection;
-import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.Uninterruptibly;
 import io.clusterjar.runtime.tls.TlsContexts;
 import java.io.IOException;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The part of a machine that takes part in a cluster. It runs the driver on a thread of its own. Thread-safe. */
 public final class ClusterMember implements AutoCloseable {
-    private static final String CONDITION = "cluster";
+    private static final String CONDITION = ClusterReporter.CONDITION;
     private static final long RETRY_MS = 1000;
 
     private final Machine machine;
@@ -47,13 +46,12 @@ public final class ClusterMember implements AutoCloseable {
         this.monitor = monitor;
         accesses = shared ? () -> new SiteAccess(machine.nodes().get(0)) : () -> new SocketAccess(this::options);
         access = accesses.get();
-        driver = new ClusterDriver(settings, machine.nodes(), access, new Reporter());
+        driver = new ClusterDriver(settings, machine.nodes(), access, new ClusterReporter(monitor));
         thread = new Thread(this::run, "clusterjar-" + machine.name() + "-cluster");
         thread.setDaemon(true);
     }
 
     public void start() {
-        monitor.setCondition(CONDITION, Impact.DEGRADED, "looking for the peers");
         thread.start();
     }
 
@@ -135,9 +133,30 @@ public final class ClusterMember implements AutoCloseable {
         monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, (add ? "added" : "removed") + " the machine " + peer);
     }
 
+    /** Makes the reachable machines serve every slot, on the calling thread. */
+    public void acceptDataLoss() {
+        try (NodeAccess own = accesses.get()) {
+            LossAcceptance.run(settings, own);
+        }
+        monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, null, "has given up the data of the unreachable machines");
+    }
+
     /** Adds or removes a machine from outside the cluster, through the first node of any machine. */
     public static void resize(UpstreamSettings member, String peer, boolean add) {
         Address machine = ClusterSettings.parse(peer);
+        fromOutside(member, (settings, access, login) -> new Resizer(settings, access, login).run(machine, add));
+    }
+
+    /** Accepts the loss from outside the cluster, through the first node of any machine. */
+    public static void acceptDataLoss(UpstreamSettings member) {
+        fromOutside(member, (settings, access, login) -> LossAcceptance.run(settings, access));
+    }
+
+    private interface Operation {
+        void run(ClusterSettings settings, NodeAccess access, List<String> credentials);
+    }
+
+    private static void fromOutside(UpstreamSettings member, Operation operation) {
         Address seed = new Address(member.host(), member.port());
         SocketConnection.Options options =
                 member.options((int) NodeAccess.REPLY_TIMEOUT.toMillis(), SocketAccess.MAX_REPLY_BYTES);
@@ -146,7 +165,7 @@ public final class ClusterMember implements AutoCloseable {
             if (marker == null) {
                 throw new IOException("it is not a machine of an edge cluster");
             }
-            new Resizer(marker.settingsFrom(seed), access, options.login().credentials()).run(machine, add);
+            operation.run(marker.settingsFrom(seed), access, options.login().credentials());
         } catch (IOException e) {
             throw new ClusterjarException("Cannot reach the cluster at " + member + ": " + e.getMessage(), e);
         }
@@ -170,43 +189,5 @@ public final class ClusterMember implements AutoCloseable {
     public void close() {
         stop.countDown();
         Uninterruptibly.await(thread::join);
-    }
-
-    private final class Reporter implements ClusterDriver.Listener {
-        private boolean settled;
-        private List<String> missing = List.of();
-
-        /** Ignores a change of the cause, because network errors vary during one outage. */
-        @Override
-        public void onMissing(List<String> peers) {
-            List<String> names =
-                    peers.stream().map(peer -> peer.split(" \\(", 2)[0]).toList();
-            if (!missing.containsAll(names)) {
-                monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, null, "is waiting for peers: " + String.join("; ", peers));
-            }
-            missing = names;
-        }
-
-        @Override
-        public void onStep(Server node, String text, boolean warning) {
-            if (warning) {
-                monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, node.name(), text);
-            } else {
-                monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, node.name(), text);
-            }
-        }
-
-        @Override
-        public void onState(String pending) {
-            if (!pending.isEmpty()) {
-                monitor.setCondition(CONDITION, Impact.DEGRADED, pending);
-            } else if (!settled) {
-                monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, "all masters and replicas are in place");
-            }
-            settled = pending.isEmpty();
-            if (settled) {
-                monitor.clearCondition(CONDITION);
-            }
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.CopyStatus;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,9 @@ final class Handover {
         if (voters <= owners.size() / 2) {
             return Plan.SETTLED; // no election can be won
         }
-        Plan plan = isStillKnownAsOwner(seen, from) ? Plan.waiting("all nodes to know the new master") : Plan.SETTLED;
+        Plan plan = isStillKnownAsOwner(seen, from) || isNeededAsWitness(seen, from)
+                ? Plan.waiting("all nodes to know the new master")
+                : Plan.SETTLED;
         for (ClusterNodesEntry master : mastersOn(seen, from)) {
             List<ClusterNodesEntry> reachable = seen.replicasOf(master.id()).stream()
                     .filter(replica -> seen.report(replica.id()) != null)
@@ -52,6 +55,16 @@ final class Handover {
                 .flatMap(machine -> seen.reportsOf(machine).stream())
                 .filter(own -> !own.self().isMaster())
                 .anyMatch(own -> seen.reports().stream().anyMatch(node -> node.knowsOwner(own.id())));
+    }
+
+    /** Returns true if a new master has yet to compare its data with a copy on this machine. */
+    private static boolean isNeededAsWitness(Observation seen, Address from) {
+        return seen.machines().stream()
+                .filter(machine -> machine.address().equals(from))
+                .flatMap(machine -> seen.reportsOf(machine).stream())
+                .filter(own -> own.is(CopyStatus.State.REPLICA))
+                .map(own -> seen.report(own.self().masterId()))
+                .anyMatch(master -> master != null && master.is(CopyStatus.State.WAITING));
     }
 
     private static boolean accepts(Peer machine, Address from) {

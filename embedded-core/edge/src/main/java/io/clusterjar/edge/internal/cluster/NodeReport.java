@@ -1,6 +1,10 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.Ballot;
+import io.clusterjar.engine.site.CopyPosition;
+import io.clusterjar.engine.site.CopyStatus;
+import io.clusterjar.engine.site.Term;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param view the lines of {@code CLUSTER NODES}
  * @param linkUp true for a replica that is in sync with its master
  * @param offset the replication offset, which is 0 after a restart
+ * @param status null for a node of a version that keeps no history
  */
-record NodeReport(Address address, List<ClusterNodesEntry> view, boolean linkUp, long offset, long keys) {
+record NodeReport(
+        Address address,
+        List<ClusterNodesEntry> view,
+        boolean linkUp,
+        long offset,
+        long keys,
+        @Nullable CopyStatus status) {
     ClusterNodesEntry self() {
         for (ClusterNodesEntry entry : view) {
             if (entry.hasFlag("myself")) {
@@ -24,6 +35,30 @@ record NodeReport(Address address, List<ClusterNodesEntry> view, boolean linkUp,
 
     String id() {
         return self().id();
+    }
+
+    /** Returns the ID by which a {@link Term} lists this node. */
+    String member() {
+        return Term.memberOf(id());
+    }
+
+    @Nullable
+    CopyPosition position() {
+        return status == null ? null : status.position();
+    }
+
+    @Nullable
+    Term term() {
+        CopyPosition position = position();
+        return position == null ? null : position.term();
+    }
+
+    Ballot promise() {
+        return status == null ? Ballot.NONE : status.promise();
+    }
+
+    boolean is(CopyStatus.State state) {
+        return status != null && status.state() == state;
     }
 
     /** Returns what this node knows about another, or null. */

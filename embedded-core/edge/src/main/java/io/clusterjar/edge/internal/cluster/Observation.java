@@ -1,6 +1,8 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.CopyStatus;
+import io.clusterjar.engine.site.Term;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.SlotSpan;
 import io.clusterjar.internal.process.ClusterNodesEntry;
@@ -18,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * The reports of all reachable nodes, and what follows from them. The nodes are read one after another, so the reports
  * can contradict each other. Immutable.
  *
- * <p>A node that did not report is <em>lost</em> if a node has flagged it {@code noaddr}, because another node ID
- * answers at its address, as after the loss of a disk. Comparing addresses here would not do: the report from that
- * address can be the older one. A node is <em>foreign</em> if its address belongs to no machine.
+ * <p>A node that did not report is <em>displaced</em> if a node has flagged it {@code noaddr}, because another node ID
+ * answers at its address. That machine may only have taken over the address, so the node is <em>lost</em>, as after the
+ * loss of a disk, only if as many machines answer as the site has. A node is <em>foreign</em> if its address belongs to
+ * no machine.
  */
 final class Observation {
     private final List<Peer> machines;
@@ -30,27 +33,83 @@ final class Observation {
     /** The best known entry of each node: its own, or else the one with the highest epoch. */
     private final Map<String, ClusterNodesEntry> members = new LinkedHashMap<>();
 
+    private final Set<String> displaced = new HashSet<>();
     private final Set<String> lost = new HashSet<>();
+    private final boolean loading;
+    private final boolean accounted;
+    private final boolean majority;
+    private String duplicate = "";
 
     /**
      * Combines the reports.
      *
      * @param machines the machines, in an order on which all of them agree
      * @param missing one text for each machine that did not resolve or has a node that did not report
+     * @param loading true if a node did not report because it is loading its data
      */
-    Observation(List<Peer> machines, List<NodeReport> nodeReports, List<String> missing) {
+    Observation(List<Peer> machines, List<NodeReport> nodeReports, List<String> missing, boolean loading) {
+        this(machines, nodeReports, missing, loading, false);
+    }
+
+    private Observation(
+            List<Peer> machines,
+            List<NodeReport> nodeReports,
+            List<String> missing,
+            boolean loading,
+            boolean restIsLost) {
+        this.loading = loading;
         this.machines = List.copyOf(machines);
         this.missing = List.copyOf(missing);
         nodeReports.forEach(report -> byAddress.put(report.address(), report));
         for (Peer machine : machines) {
             for (NodeReport report : reportsOf(machine)) {
-                reports.put(report.id(), report);
+                NodeReport twin = reports.put(report.id(), report);
+                if (twin != null) {
+                    duplicate = twin.address() + " and " + report.address();
+                }
                 members.put(report.id(), report.self());
             }
         }
         for (NodeReport report : reports.values()) {
             report.view().forEach(this::addGossip);
         }
+        // Each machine has one shard, and the peers can list machines that were removed or lack some that were added.
+        long size = members.values().stream().filter(this::ownsSlots).count();
+        accounted = restIsLost || (duplicate.isEmpty() && countMachines(machines, Integer.MAX_VALUE) >= size);
+        majority = restIsLost || countMachines(machines, 1) > size / 2;
+        if (accounted) {
+            lost.addAll(restIsLost ? members.keySet() : displaced);
+            lost.removeAll(reports.keySet());
+        }
+    }
+
+    /** Counts the machines of which all nodes have reported, or at least {@code nodes}. */
+    private long countMachines(List<Peer> peers, int nodes) {
+        return peers.stream()
+                .filter(peer ->
+                        reportsOf(peer).size() >= Math.min(nodes, peer.nodes().size()))
+                .count();
+    }
+
+    /** Returns true for a master of which no node with a higher epoch has taken all slots. */
+    boolean ownsSlots(ClusterNodesEntry master) {
+        if (master.slots().isEmpty()) {
+            return false;
+        }
+        SlotSet slots = slotsOf(master);
+        for (ClusterNodesEntry other : members.values()) {
+            if (other.epoch() > master.epoch() && !lost.contains(other.id())) {
+                slots.removeAll(slotsOf(other));
+            }
+        }
+        return !slots.isEmpty();
+    }
+
+    /** Returns the state in which everything that did not report is gone for good. */
+    Observation withoutTheRest() {
+        List<Peer> present =
+                machines.stream().filter(peer -> !reportsOf(peer).isEmpty()).toList();
+        return new Observation(present, reports(), List.of(), false, true);
     }
 
     private void addGossip(ClusterNodesEntry entry) {
@@ -58,7 +117,7 @@ final class Observation {
             return;
         }
         if (entry.hasFlag("noaddr")) {
-            lost.add(entry.id());
+            displaced.add(entry.id());
         }
         ClusterNodesEntry known = members.get(entry.id());
         if (known == null
@@ -72,6 +131,11 @@ final class Observation {
 
     static SlotSet slotsOf(ClusterNodesEntry entry) {
         return SlotSet.of(entry.slots().toArray(SlotSpan[]::new));
+    }
+
+    /** Returns the name of a master's shard, for messages. */
+    static String nameOf(ClusterNodesEntry master) {
+        return "slots " + master.slots().get(0) + (master.slots().size() > 1 ? ", ..." : "");
     }
 
     static boolean overlap(ClusterNodesEntry one, ClusterNodesEntry other) {
@@ -96,6 +160,48 @@ final class Observation {
     /** Returns true if every node of every machine has reported. */
     boolean isComplete() {
         return missing.isEmpty();
+    }
+
+    boolean isLoading() {
+        return loading;
+    }
+
+    /** Returns true if more than half of the site's machines answer. */
+    boolean hasMajority() {
+        return majority;
+    }
+
+    /** Returns true if more than half of the machines answer, or of the masters. Two machines have only the latter. */
+    boolean hasQuorum() {
+        List<ClusterNodesEntry> masters =
+                members.values().stream().filter(this::ownsSlots).toList();
+        return majority
+                || masters.stream().filter(it -> reports.containsKey(it.id())).count() > masters.size() / 2;
+    }
+
+    /** Returns two addresses at which the same node ID answers, or an empty string. */
+    String duplicate() {
+        return duplicate;
+    }
+
+    /** Returns the members of a term whose disks are gone, or which the site has forgotten. */
+    List<String> lostMembers(Term term) {
+        return term.everyMember().stream()
+                .filter(member -> {
+                    List<String> ids = members.keySet().stream()
+                            .filter(id -> id.startsWith(member))
+                            .toList();
+                    return ids.isEmpty()
+                            ? hasQuorum()
+                            : !reports.containsKey(ids.get(0))
+                                    && (lost.contains(ids.get(0)) || (accounted && isComplete()));
+                })
+                .toList();
+    }
+
+    /** Returns true for a node that did not report, and that belongs to a machine or may do so. */
+    boolean isAbsent(ClusterNodesEntry node) {
+        return !reports.containsKey(node.id()) && (machineOf(node) >= 0 || displaced.contains(node.id()));
     }
 
     /** Returns the reports in the order of the machines and their ports. */
@@ -146,9 +252,12 @@ final class Observation {
                 .toList();
     }
 
-    /** Returns the index of a node's machine, or -1 for a foreign node. */
+    /** Returns the index of a node's machine, or -1 for a foreign or displaced node. */
     int machineOf(ClusterNodesEntry node) {
         NodeReport report = reports.get(node.id());
+        if (report == null && displaced.contains(node.id())) {
+            return -1;
+        }
         Address address = report == null ? node.address() : report.address();
         for (int index = 0; index < machines.size(); index++) {
             if (machines.get(index).nodes().contains(address)) {
@@ -160,7 +269,7 @@ final class Observation {
 
     /** Returns true if a foreign node takes part that has not failed. */
     boolean hasForeignNodes() {
-        return members().stream().anyMatch(entry -> machineOf(entry) < 0 && !entry.hasFlag("fail"));
+        return members().stream().anyMatch(entry -> machineOf(entry) < 0 && !isAbsent(entry) && !entry.hasFlag("fail"));
     }
 
     /** Returns the nodes of a machine that have no role yet. */
@@ -175,6 +284,7 @@ final class Observation {
         NodeReport report = reports.get(replica.id());
         return report != null
                 && report.linkUp()
+                && isCurrent(report)
                 && reports.values().stream().allMatch(node -> {
                     ClusterNodesEntry entry = node.entry(replica.id());
                     return entry != null
@@ -183,6 +293,13 @@ final class Observation {
                             && isLinked(entry)
                             && (node.self().slots().isEmpty() || isLinked(report.entry(node.id())));
                 });
+    }
+
+    /** Returns true unless the master of a replica knows that it lags. A connection can be up and deliver nothing. */
+    boolean isCurrent(NodeReport replica) {
+        NodeReport master = reports.get(replica.self().masterId());
+        CopyStatus status = master == null || replica.status() == null ? null : master.status();
+        return status == null || status.current().contains(replica.member());
     }
 
     private static boolean isLinked(@Nullable ClusterNodesEntry entry) {

@@ -1,6 +1,10 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.CopyStatus;
+import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -27,6 +31,8 @@ final class Observer {
     private final Set<Address> added = new TreeSet<>(ORDER);
 
     private final Map<String, Long> probedAtMs = new HashMap<>();
+    /** True if a node of the current observation is loading its data. */
+    private boolean loading;
 
     Observer(ClusterSettings settings, NodeAccess access) {
         this.settings = settings;
@@ -47,6 +53,7 @@ final class Observer {
         if (missing.isEmpty() && addresses.size() < settings.machines()) {
             missing.add("the peers resolve to " + addresses.size() + " of " + settings.machines() + " machines");
         }
+        loading = false;
         List<Peer> machines = new ArrayList<>();
         List<NodeReport> reports = new ArrayList<>();
         for (Address address : addresses.stream()
@@ -61,7 +68,7 @@ final class Observer {
             }
         }
         machines.sort(Comparator.comparing(Peer::address, ORDER));
-        Observation seen = new Observation(machines, reports, missing);
+        Observation seen = new Observation(machines, reports, missing, loading);
         return updateAdded(seen, addresses) ? observe(own) : seen;
     }
 
@@ -71,6 +78,7 @@ final class Observer {
         for (Address node : Peer.at(first, settings.nodeCount(), state).nodes()) {
             try {
                 Marker marker = Marker.read(access, node);
+                long keys = countKeys(node);
                 if (marker == null || marker.firstPort() != first.port()) {
                     throw new IOException("still starting, or not a node of an edge machine on port " + first.port());
                 } else if (marker.nodeCount() != settings.nodeCount()) {
@@ -80,7 +88,7 @@ final class Observer {
                 } else if (marker.state() == Peer.State.CLOSING) {
                     state = Peer.State.CLOSING;
                 }
-                reports.add(report(node));
+                reports.add(report(node, keys));
             } catch (IOException e) {
                 problem = problem != null ? problem : node.toBracketedString() + " (" + e.getMessage() + ")";
                 if (e instanceof SocketTimeoutException) {
@@ -94,10 +102,9 @@ final class Observer {
         return Peer.at(first, settings.nodeCount(), state);
     }
 
-    private NodeReport report(Address node) throws IOException {
+    private NodeReport report(Address node, long keys) throws IOException {
         String nodes = access.require(node, "CLUSTER", "NODES").text();
         String info = access.require(node, "INFO", "replication").text();
-        long keys = Long.parseLong(access.require(node, "DBSIZE").text());
         String offset = "slave_repl_offset:";
         return new NodeReport(
                 node,
@@ -108,7 +115,21 @@ final class Observer {
                         .mapToLong(line -> Long.parseLong(line.substring(offset.length())))
                         .findFirst()
                         .orElse(0),
-                keys);
+                keys,
+                status(node));
+    }
+
+    private long countKeys(Address node) throws IOException {
+        Reply reply = access.call(node, NodeAccess.REPLY_TIMEOUT, NodeAccess.utf8(List.of("DBSIZE")));
+        loading |= reply.isError() && reply.text().startsWith("LOADING");
+        return Long.parseLong(SocketConnection.require("DBSIZE", reply).text());
+    }
+
+    private @Nullable CopyStatus status(Address node) throws IOException {
+        Reply reply = access.call(node, NodeAccess.REPLY_TIMEOUT, NodeAccess.utf8(SiteRequest.STATUS.command()));
+        return reply.isError() && reply.text().startsWith(SiteRequest.UNSUPPORTED)
+                ? null
+                : CopyStatus.parse(SocketConnection.require("REPLCONF", reply).text());
     }
 
     /** Follows the machines that join and leave the cluster, and returns true if it has found another. */

@@ -32,7 +32,7 @@ final class Placement {
         }
 
         String name() {
-            return "slots " + master.slots().get(0) + (master.slots().size() > 1 ? ", ..." : "");
+            return Observation.nameOf(master);
         }
     }
 
@@ -41,7 +41,8 @@ final class Placement {
         copies = 1 + replicas;
         for (ClusterNodesEntry master : seen.owners()) {
             List<ClusterNodesEntry> followers = seen.replicasOf(master.id()).stream()
-                    .filter(replica -> seen.machineOf(replica) >= 0 || !replica.hasFlag("fail"))
+                    .filter(replica ->
+                            seen.machineOf(replica) >= 0 || seen.isAbsent(replica) || !replica.hasFlag("fail"))
                     .toList();
             List<Integer> machines = new ArrayList<>(List.of(seen.machineOf(master)));
             followers.forEach(replica -> machines.add(seen.machineOf(replica)));
@@ -64,7 +65,7 @@ final class Placement {
         if (addReplicas(steps)) {
             return new Plan(steps, "replicas are being assigned");
         }
-        if (seen.members().stream().anyMatch(node -> seen.machineOf(node) >= 0 && seen.report(node.id()) == null)) {
+        if (seen.members().stream().anyMatch(seen::isAbsent)) {
             return Plan.waiting("a machine is unreachable: " + Planner.missing(seen));
         }
         if (seen.hasForeignNodes()) {
@@ -79,6 +80,8 @@ final class Placement {
                         "a replica of " + shard.name() + " is still known as a master");
             } else if (!shard.replicas().stream().allMatch(seen::canBePromoted)) {
                 return Plan.waiting("a replica of " + shard.name() + " is not in sync");
+            } else if (!Members.areSettled(reportOf(shard.master()))) {
+                return Plan.waiting(Members.changing(shard.master()));
             } else if (shard.master().openSlots()) {
                 return Plan.waiting("a slot migration is unfinished");
             }
@@ -194,7 +197,9 @@ final class Placement {
                     .filter(each -> shard.machines().size() > copies || sharesMachine(shard, each))
                     .max(usefulness);
             if (replica.isPresent()) {
-                return replica.map(this::reportOf).map(Placement::release);
+                NodeReport leaving = reportOf(replica.get());
+                return Members.replace(seen, reportOf(shard.master()), leaving, copies)
+                        .or(() -> Optional.of(release(leaving)));
             }
         }
         return Optional.empty();

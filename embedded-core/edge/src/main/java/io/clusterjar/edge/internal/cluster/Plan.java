@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The next commands for all machines.
@@ -12,6 +13,12 @@ record Plan(List<Step> steps, String pending) {
 
     static Plan waiting(String reason) {
         return new Plan(List.of(), reason);
+    }
+
+    /** Returns the steps of both plans, and the first reason. */
+    Plan and(Plan other) {
+        return new Plan(
+                Stream.concat(steps.stream(), other.steps.stream()).toList(), isSettled() ? other.pending : pending);
     }
 
     boolean isSettled() {

@@ -24,6 +24,15 @@ final class Planner {
     private Planner() {}
 
     static Plan plan(Observation seen, int replicas) {
+        if (!seen.duplicate().isEmpty()) {
+            return Plan.waiting(
+                    seen.duplicate() + " have the same node ID, so the directory of one machine is a copy of"
+                            + " the other's. Stop that machine and empty its directory");
+        }
+        return Leadership.plan(seen).and(layout(seen, replicas)).and(Members.plan(seen, replicas));
+    }
+
+    private static Plan layout(Observation seen, int replicas) {
         List<NodeReport> joined =
                 seen.reports().stream().filter(NodeReport::knowsCluster).toList();
         if (joined.isEmpty() && !seen.isComplete()) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the replacement of lost nodes. Redis does not mark a node as failed if another answers at its address, so a
- * master that returns without its disk needs a failover from outside.
+ * master that returns without its disk needs a failover from outside. {@link Leadership} plans that if a replica knows
+ * its position in the history.
  */
 final class Recovery {
     private final Observation seen;
@@ -50,10 +51,13 @@ final class Recovery {
     }
 
     private void replace(ClusterNodesEntry lost) {
+        if (Leadership.hasHistory(seen, lost)) {
+            return;
+        }
         List<NodeReport> candidates = new ArrayList<>();
         for (ClusterNodesEntry replica : seen.replicasOf(lost.id())) {
             NodeReport report = seen.report(replica.id());
-            if (report == null && (seen.machineOf(replica) >= 0 || !replica.hasFlag("fail"))) {
+            if (report == null && (seen.isAbsent(replica) || !replica.hasFlag("fail"))) {
                 return; // it may have the only copy
             } else if (report != null && report.knowsOwner(lost.id())) {
                 candidates.add(report);

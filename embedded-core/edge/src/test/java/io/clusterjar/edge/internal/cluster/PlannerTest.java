@@ -38,7 +38,7 @@ class PlannerTest {
                 row("places a ring", MASTERS + "a2 b2 c2", "b2 REPLICATE a1; c2 REPLICATE b1; a2 REPLICATE c1"),
                 row("leaves the right placement", MASTERS + "a2>c1 b2>a1 c2>b1", ""),
                 row("elects the replica of a lost master", lostA + "b2>a1old*5", "b2 FAILOVER FORCE"),
-                row("waits for the only copy", lostA + "b2>a1old?", ""),
+                row("waits for the only copy", lostA + "b2>a1old?", "a1 REPLICATE c1"),
                 row(
                         "takes over without a majority",
                         "a1old=0-5460! b1old=5461-16383! a1 a2 b1 b2 c1>a1old*5 c2>b1old*5",
@@ -110,13 +110,13 @@ class PlannerTest {
                         .collect(Collectors.joining("\n"));
                 Address address = new Address(node.group(2), Integer.parseInt(node.group(3)));
                 long keys = node.group(6) == null ? 0 : Long.parseLong(node.group(6));
-                reports.add(new NodeReport(address, ClusterNodesEntry.parseAll(address, view), true, 100, keys));
+                reports.add(new NodeReport(address, ClusterNodesEntry.parseAll(address, view), true, 100, keys, null));
             }
         }
         List<Peer> machines = Stream.of("a", "b", "c")
                 .map(host -> Peer.at(new Address(host, 1), 2, Peer.State.ACTIVE))
                 .toList();
-        return new Observation(machines, reports, missing);
+        return new Observation(machines, reports, missing, false);
     }
 
     private static String line(MatchResult node, boolean myself) {

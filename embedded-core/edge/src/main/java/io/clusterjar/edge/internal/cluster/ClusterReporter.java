@@ -1,0 +1,54 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.monitor.Impact;
+import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.internal.deployment.Server;
+import java.util.List;
+
+/** Turns what a driver does into the events and the health of its machine. Used by the driver's thread. */
+final class ClusterReporter implements ClusterDriver.Listener {
+    static final String CONDITION = "cluster";
+
+    private final Monitor monitor;
+    private boolean settled;
+    private List<String> missing = List.of();
+
+    ClusterReporter(Monitor monitor) {
+        this.monitor = monitor;
+        monitor.setCondition(CONDITION, Impact.DEGRADED, "looking for the peers");
+    }
+
+    /** Ignores a change of the cause, because network errors vary during one outage. */
+    @Override
+    public void onMissing(List<String> peers) {
+        List<String> names =
+                peers.stream().map(peer -> peer.split(" \\(", 2)[0]).toList();
+        if (!missing.containsAll(names)) {
+            monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, null, "is waiting for peers: " + String.join("; ", peers));
+        }
+        missing = names;
+    }
+
+    @Override
+    public void onStep(Server node, String text, boolean warning) {
+        if (warning) {
+            monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, node.name(), text);
+        } else {
+            monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, node.name(), text);
+        }
+    }
+
+    @Override
+    public void onState(String pending) {
+        if (!pending.isEmpty()) {
+            monitor.setCondition(CONDITION, Impact.DEGRADED, pending);
+        } else if (!settled) {
+            monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, "all masters and replicas are in place");
+        }
+        settled = pending.isEmpty();
+        if (settled) {
+            monitor.clearCondition(CONDITION);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.site.CopyStatus;
+import io.clusterjar.engine.slot.Slots;
+import java.io.IOException;
+
+/** Executes the plans that the drivers would follow if every unreachable machine had lost its disk. */
+final class LossAcceptance {
+    private static final long ROUND_MS = 500;
+    private static final String FAILURE = "Cannot continue without the unreachable machines: ";
+
+    private LossAcceptance() {}
+
+    /**
+     * Returns when the reachable machines serve every slot, and have forgotten the others.
+     *
+     * @throws ClusterjarException if that does not happen within {@link Resizer#STAGE_LIMIT}
+     */
+    static void run(ClusterSettings settings, NodeAccess access) {
+        Observer observer = new Observer(settings, access);
+        long deadlineMs = access.nowMs() + Resizer.STAGE_LIMIT.toMillis();
+        try {
+            for (String obstacle = runRound(observer, settings, access);
+                    !obstacle.isEmpty();
+                    obstacle = runRound(observer, settings, access)) {
+                if (access.nowMs() >= deadlineMs) {
+                    throw new ClusterjarException(
+                            FAILURE + "timed out after " + Durations.format(Resizer.STAGE_LIMIT) + ": " + obstacle);
+                }
+                access.sleep(ROUND_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterjarException(FAILURE + "interrupted", e);
+        }
+    }
+
+    /** Returns what is left to do, or an empty string. */
+    private static String runRound(Observer observer, ClusterSettings settings, NodeAccess access)
+            throws InterruptedException {
+        Observation real = observer.observe(null);
+        if (real.isLoading()) {
+            return "a node is loading its data";
+        } else if (real.reports().stream().noneMatch(NodeReport::knowsCluster)) {
+            throw new ClusterjarException(FAILURE + "no reachable machine has been part of a cluster");
+        }
+        Observation seen = real.withoutTheRest();
+        if (seen.lostNodes().isEmpty() && isServed(seen)) {
+            return "";
+        }
+        Plan plan = Planner.plan(seen, settings.replicas());
+        try {
+            for (Step step : plan.steps()) {
+                if (!step.isManualFailover()) {
+                    access.require(step.node().address(), step.command().toArray(String[]::new));
+                }
+            }
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
+        }
+        return plan.isSettled() ? "a slot has no master" : plan.pending();
+    }
+
+    private static boolean isServed(Observation seen) {
+        return seen.reports().stream()
+                        .filter(node -> node.status() == null || node.is(CopyStatus.State.ACTIVE))
+                        .mapToInt(node -> Observation.slotsOf(node.self()).count())
+                        .sum()
+                == Slots.COUNT;
+    }
+}
