@@ -62,7 +62,10 @@ public final class Deployment {
         topology = topologyOf.apply(this);
     }
 
-    /** Starts the control plane, if there are options for one, and waits until clients can use the deployment. */
+    /**
+     * Starts the control plane, if there are options for one, and waits until clients can use the deployment. An edge
+     * machine does not wait: its nodes have loaded their data, and the rest depends on other machines.
+     */
     public void start(@Nullable ManagedOptions managed) {
         if (managed != null) {
             launcher.atSafepoint(() -> {
@@ -71,7 +74,9 @@ public final class Deployment {
                 addResettable(control);
             });
         }
-        awaitReady();
+        if (!launcher.isProduction()) {
+            awaitReady();
+        }
     }
 
     // ---- subsystems

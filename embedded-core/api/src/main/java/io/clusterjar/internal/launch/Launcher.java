@@ -146,7 +146,8 @@ public final class Launcher implements AutoCloseable {
         return runtime;
     }
 
-    boolean isProduction() {
+    /** Returns true if the nodes belong to an edge machine. */
+    public boolean isProduction() {
         return spec.production();
     }
 
