@@ -52,7 +52,14 @@ public record EdgeEvent(Instant time, String machine, Optional<String> node, Typ
         /** The state of the outbox has changed. */
         OUTBOX,
         /** A backup has finished or failed. */
-        BACKUP
+        BACKUP,
+        /**
+         * The wall clock has been set forward or back by more than a second. That moves the expiry of keys, but no
+         * timeout.
+         *
+         * @since 0.2.0
+         */
+        CLOCK_STEPPED
     }
 
     /** Returns the log line: the machine, the node and the message. */

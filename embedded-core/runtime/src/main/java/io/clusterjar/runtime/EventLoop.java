@@ -160,7 +160,7 @@ final class EventLoop implements NetworkLoop {
         long stepNs = time.epochNs() - epochNs;
         epochNs += stepNs;
         for (int i = 0; stepNs != 0 && time.stalls.isEnabled() && i < hosts.size(); i++) {
-            hosts.get(i).clock().onShifted(stepNs);
+            hosts.get(i).clock().onStepped(stepNs);
         }
     }
 

@@ -3,6 +3,7 @@ package io.clusterjar.runtime;
 import io.clusterjar.engine.port.time.Clock;
 import io.clusterjar.engine.port.time.TimeLimits;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's clock: the runtime's base time with drift and skew. The node reads it on its loop; any thread may change it.
@@ -18,6 +19,9 @@ public final class SkewedClock implements Clock {
     private final ClusterTime time;
     private final EventLoop loop;
     private final Clock heartbeat = new HeartbeatClock();
+    /** Null unless the node has asked for it. */
+    private @Nullable Clock steady;
+
     private long skippedMs;
     /** The stalls of the JVM while the node was running. */
     private long stalledNs;
@@ -73,6 +77,14 @@ public final class SkewedClock implements Clock {
         return heartbeat;
     }
 
+    @Override
+    public Clock steady() {
+        if (steady == null) {
+            steady = new SteadyClock(loop.epochNs());
+        }
+        return steady;
+    }
+
     /** Excludes a skip of base time from heartbeat time, and returns its length on this clock in milliseconds. */
     long beforeSkip(long durationNs) {
         long durationMs = wholeMs(durationNs);
@@ -89,8 +101,16 @@ public final class SkewedClock implements Clock {
         }
     }
 
-    /** Hides a change of wall time from the node's timeouts. Called on the node's loop or at a safepoint. */
-    void onShifted(long deltaNs) {
+    /** Hides a step of wall time from the node's timeouts. Called on the node's loop or at a safepoint. */
+    void onStepped(long deltaNs) {
+        if (steady == null) {
+            onShifted(deltaNs);
+        } else {
+            shiftedNs += deltaNs;
+        }
+    }
+
+    private void onShifted(long deltaNs) {
         long beforeMs = Math.floorDiv(shiftedNs, NANOS_PER_MILLI);
         shiftedNs += deltaNs;
         long deltaMs = Math.floorDiv(shiftedNs, NANOS_PER_MILLI) - beforeMs;
@@ -135,7 +155,7 @@ public final class SkewedClock implements Clock {
         long offsetNs = skewNs + wallDriftNs();
         skewNs = 0;
         setWallDriftNs(0);
-        onShifted(-offsetNs);
+        onStepped(-offsetNs);
         host.skipping.onClockShifted(0); // a skew that was healed earlier may have left timestamps in the future
     }
 
@@ -192,6 +212,40 @@ public final class SkewedClock implements Clock {
     long baseNs(long localNs) {
         long elapsedNs = localNs - anchorLocalNs;
         return anchorBaseNs + (rate == 1 ? elapsedNs : (long) Math.ceil(elapsedNs / rate));
+    }
+
+    /** This clock without its skew, and without the steps of base wall time. */
+    private final class SteadyClock implements Clock {
+        private final long epochNs;
+
+        SteadyClock(long epochNs) {
+            this.epochNs = epochNs;
+        }
+
+        @Override
+        public long nowMs() {
+            return Math.floorDiv(epochNs + iterationNs(), NANOS_PER_MILLI);
+        }
+
+        @Override
+        public long nowUs() {
+            return Math.floorDiv(epochNs + monotonicNs(), 1_000L);
+        }
+
+        @Override
+        public long monotonicNs() {
+            return SkewedClock.this.monotonicNs();
+        }
+
+        @Override
+        public long runningNs() {
+            return SkewedClock.this.runningNs();
+        }
+
+        @Override
+        public Clock heartbeat() {
+            return heartbeat;
+        }
     }
 
     /** This clock without the skipped time, and its wall time also without the shifts. */

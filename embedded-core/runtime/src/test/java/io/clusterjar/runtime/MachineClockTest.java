@@ -63,6 +63,18 @@ class MachineClockTest {
     }
 
     @Test
+    void shouldKeepSteadyTimeWhenTheMachinesClockIsSet() {
+        try (RealTimeRuntime runtime = newRuntime()) {
+            NodeHost node = runtime.createHost("a");
+            runtime.call(node, () -> node.clock().steady());
+
+            assertThat(aheadMs(runtime, node, -DAY_MS)).isCloseTo(-DAY_MS, within(MINUTE_MS));
+            assertThat(runtime.<Long>call(node, () -> node.clock().steady().nowMs()))
+                    .isCloseTo(System.currentTimeMillis(), within(MINUTE_MS));
+        }
+    }
+
+    @Test
     void shouldFollowAgainWhenItHasRejoinedTheMachinesClock() {
         try (RealTimeRuntime runtime = newRuntime()) {
             NodeHost node = runtime.createHost("a");

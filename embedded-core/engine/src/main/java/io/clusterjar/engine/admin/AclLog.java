@@ -55,7 +55,7 @@ final class AclLog {
     void add(Connection client, Denial.Context context, Denial denial) {
         count(denial.reason());
         long nowMs = env.nowMs();
-        String line = ClientInfoFormatter.format(client, nowMs);
+        String line = ClientInfoFormatter.format(client, env.steadyMs());
         for (int i = entries.size() - 1; i >= Math.max(0, entries.size() - SEARCH_DEPTH); i--) {
             Entry entry = entries.get(i);
             if (entry.context == context

@@ -49,7 +49,7 @@ final class AgentMigrationHost implements MigrationHost {
     @Override
     public void applyChanges() {
         agent.state().defer(ClusterTodo.STATE | ClusterTodo.SAVE | ClusterTodo.FSYNC);
-        agent.stateMachine().runDeferred(agent.env().clock().nowMs());
+        agent.stateMachine().runDeferred(agent.env().steadyClock().nowMs());
     }
 
     @Override

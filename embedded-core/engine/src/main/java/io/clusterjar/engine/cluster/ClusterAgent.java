@@ -120,7 +120,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
         config = env.config();
         debugging = new BusDebugging(config.profile());
         settings = new ConfiguredClusterSettings(config, debugging, busAddress.port());
-        links = new BusLinks(this, env.clock());
+        links = new BusLinks(this, env.steadyClock());
         this.migrations = migrations;
         host = new ClusterHost(
                 net,
@@ -136,7 +136,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
                 migrations,
                 trace);
         byte[] saved = disk.read(host.nodesFile());
-        long nowMs = env.clock().nowMs();
+        long nowMs = env.steadyClock().nowMs();
         RandomSource random = env.random();
         ClusterStateMachine restored = saved == null || saved.length == 0
                 ? null
@@ -234,7 +234,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
                 host,
                 trace,
                 env.random(),
-                env.clock().nowMs());
+                env.steadyClock().nowMs());
         for (KnownNode node : stateMachine.state().nodes()) {
             if (node.isReplica()) {
                 node.offset(1); // a replica at offset 0 is hidden from clients until its first packet
@@ -247,7 +247,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
 
     /** Adds the node described by a {@code nodes.conf} line, without a handshake. */
     void addNode(String line) {
-        long nowMs = env.clock().nowMs();
+        long nowMs = env.steadyClock().nowMs();
         KnownNode node = NodesFile.add(state(), line, nowMs);
         if (node.isReplica()) {
             node.copyMasterEpoch();
@@ -261,7 +261,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
     void forget(String id) {
         KnownNode node = state().lookup(id);
         if (node != null && !node.isMyself()) {
-            long nowMs = env.clock().nowMs();
+            long nowMs = env.steadyClock().nowMs();
             stateMachine.membership().forget(node, nowMs);
             stateMachine.runDeferred(nowMs);
         }
@@ -273,7 +273,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
         if (state().nodes().size() > 1
                 || state().currentEpoch() != 0
                 || !state().myself().slots().isEmpty()) {
-            stateMachine = stateMachine.recreate(trace, env.clock().nowMs());
+            stateMachine = stateMachine.recreate(trace, env.steadyClock().nowMs());
         }
     }
 
@@ -301,7 +301,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
         host.dropLostChannels(state());
         host.reconcileSlotsWithData(state());
         host.guard().onStart();
-        long nowMs = env.clock().nowMs();
+        long nowMs = env.steadyClock().nowMs();
         KnownNode master = state().myself().master();
         if (master != null && !master.ip().isEmpty()) {
             host.replicate(master.ip(), master.port(settings.tlsReplication()));
@@ -367,7 +367,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
 
     void runCron() {
         try {
-            stateMachine.onCron(env.clock().nowMs());
+            stateMachine.onCron(env.steadyClock().nowMs());
             if (config.siteCopies() > 0) {
                 followMovedMaster();
                 host.guard().onCron();
@@ -430,12 +430,12 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
     /** Starts or ends a batch of commands. Saving {@code nodes.conf} and broadcasting are deferred to its end. */
     public void setBatching(boolean enabled) {
         stateMachine.setBatching(enabled);
-        stateMachine.runDeferred(env.clock().nowMs());
+        stateMachine.runDeferred(env.steadyClock().nowMs());
     }
 
     /** Broadcasts this node's configuration now instead of with the next pings. */
     public void broadcastPong() {
-        stateMachine.membership().broadcastPong(env.clock().nowMs());
+        stateMachine.membership().broadcastPong(env.steadyClock().nowMs());
     }
 
     /** Returns true if clients are shown every live replica. A replica with an unknown offset counts as loading. */
@@ -446,7 +446,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
     /** Lets a manual failover react to a new replication offset. Called at the end of each iteration. */
     public void endIteration() {
         if (stateMachine.manualFailover().isActive()) {
-            stateMachine.onOffset(env.clock().nowMs());
+            stateMachine.onOffset(env.steadyClock().nowMs());
         }
     }
 

@@ -172,7 +172,7 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public long masterIdleMs() {
-        return env.clock().nowMs() - replication.lastMasterInteractionMs();
+        return env.steadyClock().nowMs() - replication.lastMasterInteractionMs();
     }
 
     @Override
@@ -279,13 +279,15 @@ final class ClusterHost implements ClusterPorts {
     @Override
     public void whenQuiescent(LongConsumer action) {
         nestedCalls.runWhenIdle(
-                () -> migrations.whenIdle(() -> action.accept(env.clock().nowMs())));
+                () -> migrations.whenIdle(() -> action.accept(env.steadyClock().nowMs())));
     }
 
     @Override
     public void pauseWrites(long untilMs) {
         replication.sendScheduledGetAck(); // otherwise the failover would end a WAIT of this iteration with an error
-        execution.pauses().begin(Pauses.Purpose.FAILOVER, untilMs - env.clock().nowMs(), Pauses.Mode.WRITE);
+        execution
+                .pauses()
+                .begin(Pauses.Purpose.FAILOVER, untilMs - env.steadyClock().nowMs(), Pauses.Mode.WRITE);
     }
 
     @Override

@@ -60,7 +60,7 @@ final class ClusterInfoCommands {
             case CLUSTER_MYID -> reply.bulk(state.myself().id());
             case CLUSTER_MYSHARDID -> reply.bulk(state.myself().shardId());
             case CLUSTER_COUNT_FAILURE_REPORTS ->
-                reply.integer(node(2).countFailureReports(call.nowMs(), 2 * agent.nodeTimeoutMs()));
+                reply.integer(node(2).countFailureReports(agent.env().steadyMs(), 2 * agent.nodeTimeoutMs()));
             default -> throw new AssertionError(command);
         };
     }

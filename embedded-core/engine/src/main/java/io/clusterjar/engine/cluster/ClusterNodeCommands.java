@@ -47,7 +47,7 @@ final class ClusterNodeCommands {
     }
 
     private CallOutcome applyAndReply() {
-        agent.stateMachine().runDeferred(call.nowMs());
+        agent.stateMachine().runDeferred(agent.env().steadyMs());
         return reply.ok();
     }
 
@@ -64,7 +64,7 @@ final class ClusterNodeCommands {
         if (bumped && call.profile().has(ClusterFeature.EPOCH_BROADCAST)) {
             state.defer(ClusterTodo.BROADCAST);
         }
-        agent.stateMachine().runDeferred(call.nowMs());
+        agent.stateMachine().runDeferred(agent.env().steadyMs());
         return reply.status((bumped ? "BUMPED " : "STILL ") + state.myself().configEpoch());
     }
 
@@ -96,7 +96,9 @@ final class ClusterNodeCommands {
         if (!IpLiterals.isLiteral(ip) || !isPort(port) || !isPort(busPort)) {
             throw new CommandError("ERR Invalid node address specified: " + ip + ":" + args.text(3));
         }
-        agent.stateMachine().membership().meet(ip, (int) port, (int) busPort, call.nowMs());
+        agent.stateMachine()
+                .membership()
+                .meet(ip, (int) port, (int) busPort, agent.env().steadyMs());
         return applyAndReply();
     }
 
@@ -115,7 +117,7 @@ final class ClusterNodeCommands {
     private CallOutcome forget() {
         KnownNode node = state.lookup(args.text(2));
         if (node == null) {
-            if (state.blacklist().contains(args.text(2), call.nowMs())) {
+            if (state.blacklist().contains(args.text(2), agent.env().steadyMs())) {
                 return reply.ok();
             }
             throw new CommandError("ERR Unknown node " + args.text(2));
@@ -126,7 +128,7 @@ final class ClusterNodeCommands {
         if (state.myself().isReplica() && state.myself().master() == node) {
             throw new CommandError("ERR Can't forget my master!");
         }
-        agent.stateMachine().membership().forget(node, call.nowMs());
+        agent.stateMachine().membership().forget(node, agent.env().steadyMs());
         return applyAndReply();
     }
 
@@ -191,9 +193,9 @@ final class ClusterNodeCommands {
             throw new CommandError("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         }
         if (takeOver) {
-            agent.stateMachine().takeOver(call.nowMs());
+            agent.stateMachine().takeOver(agent.env().steadyMs());
         } else {
-            agent.stateMachine().startManualFailover(force, call.nowMs());
+            agent.stateMachine().startManualFailover(force, agent.env().steadyMs());
         }
         return applyAndReply();
     }
@@ -211,7 +213,7 @@ final class ClusterNodeCommands {
         if (state.myself().isMaster() && agent.host().hasKeys()) {
             throw new CommandError("ERR CLUSTER RESET can't be called with master nodes containing keys");
         }
-        agent.stateMachine().reset(hard, call.nowMs());
+        agent.stateMachine().reset(hard, agent.env().steadyMs());
         agent.host().guard().onShardLeft();
         return applyAndReply();
     }

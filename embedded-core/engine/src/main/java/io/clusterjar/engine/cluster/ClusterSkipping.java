@@ -50,6 +50,6 @@ final class ClusterSkipping implements Skippable {
     }
 
     private long nowMs() {
-        return agent.env().clock().nowMs();
+        return agent.env().steadyClock().nowMs();
     }
 }

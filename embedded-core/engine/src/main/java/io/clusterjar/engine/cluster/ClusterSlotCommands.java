@@ -107,7 +107,7 @@ final class ClusterSlotCommands {
 
     private CallOutcome applyAndReply() {
         state.defer(ClusterTodo.STATE | ClusterTodo.SAVE);
-        agent.stateMachine().runDeferred(call.nowMs());
+        agent.stateMachine().runDeferred(agent.env().steadyMs());
         return reply.ok();
     }
 

@@ -47,6 +47,11 @@ final class ConfiguredClusterSettings implements ClusterSettings {
     }
 
     @Override
+    public boolean sharesClock() {
+        return !config.protectsData();
+    }
+
+    @Override
     public long nodeTimeoutMs() {
         return config.number(ConfigKey.CLUSTER_NODE_TIMEOUT);
     }

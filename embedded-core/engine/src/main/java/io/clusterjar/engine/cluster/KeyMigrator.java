@@ -77,7 +77,7 @@ public final class KeyMigrator {
         this.inProcessCalls = inProcessCalls;
         this.net = net;
         this.timers = env.timers();
-        this.clock = env.clock();
+        this.clock = env.steadyClock();
     }
 
     /** Returns how many connections to targets are cached. */
@@ -163,7 +163,8 @@ public final class KeyMigrator {
         payload = writer;
         writer.compress(env.config().flag(ConfigKey.RDBCOMPRESSION));
         try {
-            socket.send(migration, writer, select, env.clusterEnabled(), clock.nowMs());
+            socket.send(
+                    migration, writer, select, env.clusterEnabled(), env.clock().nowMs());
         } catch (UncheckedIOException e) { // too large, and nothing was sent; Redis would also reject it
             drop(socket);
             finish(migration, WRITING);

@@ -53,8 +53,9 @@ public final class MembershipChanges {
 
     /** Opens the bus links to a new node now instead of at the next cron run, so that it misses no broadcast. */
     public static void connect(List<ClusterAgent> running) {
-        running.forEach(agent ->
-                agent.stateMachine().membership().connectAll(agent.env().clock().nowMs()));
+        running.forEach(agent -> agent.stateMachine()
+                .membership()
+                .connectAll(agent.env().steadyClock().nowMs()));
     }
 
     /** Makes the remaining nodes forget the node with that ID. */

@@ -217,6 +217,6 @@ final class SetSlotCommand {
 
     private void save() {
         agent.state().defer(ClusterTodo.STATE | ClusterTodo.SAVE);
-        agent.stateMachine().runDeferred(agent.env().nowMs());
+        agent.stateMachine().runDeferred(agent.env().steadyMs());
     }
 }

@@ -67,7 +67,8 @@ public final class ClientCommands implements CommandGroup {
             case CLIENT_INFO ->
                 call.reply()
                         .verbatim(ClientInfoFormatter.format(
-                                        engineCall.connection(), env.clock().nowMs()) + "\n");
+                                        engineCall.connection(),
+                                        env.steadyClock().nowMs()) + "\n");
             case CLIENT_LIST -> list(engineCall);
             case CLIENT_KILL -> KillCommand.run(access, connections, engineCall);
             case CLIENT_REPLY -> reply(engineCall);
@@ -151,7 +152,7 @@ public final class ClientCommands implements CommandGroup {
     private CallOutcome list(EngineCall call) {
         Args args = call.args();
         StringBuilder text = new StringBuilder();
-        long nowMs = env.clock().nowMs();
+        long nowMs = env.steadyClock().nowMs();
         if (args.count() == 2) {
             for (Connection client : connections.all()) {
                 ClientInfoFormatter.append(text, client, nowMs).append('\n');

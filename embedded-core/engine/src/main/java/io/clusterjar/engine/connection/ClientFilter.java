@@ -135,7 +135,7 @@ final class ClientFilter {
             case "maxage" -> {
                 require(AdminFeature.KILL_BY_AGE);
                 long seconds = seconds(name, at);
-                yield client -> (call.nowMs() - client.createdMs()) / 1000 >= seconds;
+                yield client -> (call.steadyMs() - client.createdMs()) / 1000 >= seconds;
             }
             default -> extendedCondition(name, option, at);
         };
@@ -152,7 +152,7 @@ final class ClientFilter {
             case "ip" -> client -> value.equals(ip(client));
             case "idle" -> {
                 long seconds = seconds(name, at);
-                yield client -> (call.nowMs() - client.lastActiveMs()) / 1000 >= seconds;
+                yield client -> (call.steadyMs() - client.lastActiveMs()) / 1000 >= seconds;
             }
             case "db" -> {
                 long database = NumericArgs.parseLong(args, at, "ERR " + option + " is not an integer or out of range");

@@ -59,7 +59,7 @@ public final class ClientEviction {
     }
 
     private long measure(Connection client) {
-        client.measuredBytes = isEvictable(client) ? ClientMemory.total(client, env.nowMs()) : 0;
+        client.measuredBytes = isEvictable(client) ? ClientMemory.total(client, env.steadyMs()) : 0;
         return client.measuredBytes;
     }
 
@@ -90,7 +90,7 @@ public final class ClientEviction {
         int[] clients = new int[BUCKETS];
         for (Connection client : connections.all()) {
             if (isEvictable(client)) {
-                long size = ClientMemory.total(client, env.nowMs());
+                long size = ClientMemory.total(client, env.steadyMs());
                 int bits = Long.SIZE - Long.numberOfLeadingZeros(size) - FIRST_BUCKET_BITS;
                 int bucket = Math.max(0, Math.min(BUCKETS - 1, bits));
                 bytes[bucket] += size;

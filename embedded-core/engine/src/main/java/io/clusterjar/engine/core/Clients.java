@@ -77,7 +77,7 @@ public final class Clients {
 
     /** Creates an unregistered connection without a stream. The caller must {@link #free} it afterwards. */
     Connection openDetached(Caller.Kind kind) {
-        return new Connection(this, null, 0, kind, env.nowMs());
+        return new Connection(this, null, 0, kind, env.steadyMs());
     }
 
     void remove(Connection client) {
@@ -190,7 +190,7 @@ public final class Clients {
 
     void onReceived(Connection client, int bytes) {
         execution.startBatch();
-        client.lastActiveMs = env.nowMs();
+        client.lastActiveMs = env.steadyMs();
         if (client.kind() != Caller.Kind.MASTER) {
             env.stats().netInputBytes += bytes;
             memoryCheck.beforeRequests(bytes);
@@ -431,7 +431,7 @@ public final class Clients {
             env.stats().netOutputBytes += length;
             env.stats().writesProcessed++;
             if (client.kind() == Caller.Kind.CLIENT) {
-                client.lastActiveMs = env.nowMs();
+                client.lastActiveMs = env.steadyMs();
             }
         }
         if (client.closeAfterReply && client.out.length() == 0) {

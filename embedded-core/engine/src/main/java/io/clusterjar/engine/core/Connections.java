@@ -33,7 +33,7 @@ public final class Connections {
 
     /** Creates and registers a connection that {@code owner} serves. */
     Connection open(Clients owner, Stream stream, Caller.Kind kind) {
-        Connection client = new Connection(owner, stream, nextId++, kind, env.nowMs());
+        Connection client = new Connection(owner, stream, nextId++, kind, env.steadyMs());
         applyBulkLimit(client);
         client.parser.strictLineEnds(env.config().profile().has(AdminFeature.STRICT_LINE_ENDS));
         client.parser.joinsQuotes(env.config().profile().has(AdminFeature.JOINED_QUOTES));

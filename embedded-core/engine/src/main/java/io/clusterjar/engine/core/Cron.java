@@ -151,7 +151,7 @@ final class Cron implements Skippable, Runnable {
             if (stream == null || client.closed) {
                 continue;
             }
-            long idleMs = env.nowMs() - client.lastActiveMs;
+            long idleMs = env.steadyMs() - client.lastActiveMs;
             if (idleMs > SHRINK_IDLE_MS) {
                 client.shrink();
             }
@@ -179,9 +179,10 @@ final class Cron implements Skippable, Runnable {
                 || role.replicator().isAsyncLoading()) {
             return NOT_NOW;
         }
-        long nowMs = env.clock().nowMs();
-        long idleMs = Math.min(idleClients.idleForMs(nowMs), eviction.idleForMs());
-        return idleMs <= 0 ? NOT_NOW : Math.min(idleMs, expiry.idleForMs(nowMs));
+        long idleMs = Math.min(idleClients.idleForMs(env.steadyClock().nowMs()), eviction.idleForMs());
+        return idleMs <= 0
+                ? NOT_NOW
+                : Math.min(idleMs, expiry.idleForMs(env.clock().nowMs()));
     }
 
     @Override

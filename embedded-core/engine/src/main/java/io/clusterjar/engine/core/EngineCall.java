@@ -228,6 +228,11 @@ public final class EngineCall implements Call {
         return env.nowMs();
     }
 
+    /** Returns the time on the clock of {@link Connection#createdMs} and {@link Connection#lastActiveMs}. */
+    public long steadyMs() {
+        return env.steadyMs();
+    }
+
     @Override
     public RandomSource random() {
         return env.random();

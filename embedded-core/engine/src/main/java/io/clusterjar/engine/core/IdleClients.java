@@ -55,7 +55,7 @@ final class IdleClients {
     }
 
     void onSkipped(long skippedMs) {
-        long startMs = env.clock().nowMs() - skippedMs;
+        long startMs = env.steadyClock().nowMs() - skippedMs;
         for (Connection client : connections.all()) {
             if (hasHeartbeats(client, startMs)) {
                 client.lastActiveMs += skippedMs;
@@ -67,7 +67,7 @@ final class IdleClients {
     void onClockShifted(long deltaMs) {
         onSkipped(deltaMs);
         if (deltaMs <= 0) {
-            long nowMs = env.clock().nowMs();
+            long nowMs = env.steadyClock().nowMs();
             for (Connection client : connections.all()) {
                 client.createdMs = Math.min(client.createdMs, nowMs);
                 client.lastActiveMs = Math.min(client.lastActiveMs, nowMs);

@@ -13,6 +13,7 @@ import io.clusterjar.engine.util.NodeLog;
  */
 public final class NodeEnvironment {
     private final Clock clock;
+    private final Clock steadyClock;
     private final Timers timers;
     private final RandomSource random;
     private final Memory memory;
@@ -25,6 +26,7 @@ public final class NodeEnvironment {
 
     NodeEnvironment(Ports ports, ServerConfig config, Settings settings, ServerMode mode) {
         clock = ports.clock();
+        steadyClock = config.protectsData() ? clock.steady() : clock;
         timers = ports.timers();
         random = ports.random();
         memory = ports.memory();
@@ -40,6 +42,15 @@ public final class NodeEnvironment {
 
     public Clock clock() {
         return clock;
+    }
+
+    /**
+     * Returns the clock for failure detection, elections, and the timeouts of replication and clients. As in Redis, it
+     * is the wall clock, except on an edge node, where it {@linkplain Clock#steady never steps}. Key expiry must not use
+     * it.
+     */
+    public Clock steadyClock() {
+        return steadyClock;
     }
 
     public Timers timers() {
@@ -90,6 +101,11 @@ public final class NodeEnvironment {
     /** Returns the cached wall time, which is refreshed for each batch of requests and each cron run. */
     public long nowMs() {
         return time.nowMs();
+    }
+
+    /** Returns the time of the {@link #steadyClock}. If that is the wall clock, it equals {@link #nowMs}. */
+    public long steadyMs() {
+        return steadyClock == clock ? time.nowMs() : steadyClock.nowMs();
     }
 
     public long monotonicMs() {

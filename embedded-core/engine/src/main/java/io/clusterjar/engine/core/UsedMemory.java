@@ -134,7 +134,7 @@ public final class UsedMemory implements ConfigListener {
         clientNameBytes = 0;
         for (Connection client : connections.all()) {
             if (client.kind() == Caller.Kind.CLIENT) {
-                clientBytes += ClientMemory.used(client, env.nowMs());
+                clientBytes += ClientMemory.used(client, env.steadyMs());
                 String name = client.session.name();
                 ClientState attached = client.attached(ClientState.class);
                 clientNameBytes += (name.isEmpty() ? 0 : RedisSizes.string(name.length()))

@@ -12,12 +12,12 @@ final class BacklogExpiry {
     BacklogExpiry(NodeEnvironment env, Replication replication) {
         this.env = env;
         this.replication = replication;
-        unusedSinceMs = env.clock().nowMs();
+        unusedSinceMs = env.steadyClock().nowMs();
     }
 
     /** Starts the TTL again. */
     void restart() {
-        unusedSinceMs = env.clock().nowMs();
+        unusedSinceMs = env.steadyClock().nowMs();
     }
 
     /** Runs on every tick of the replication cron. */

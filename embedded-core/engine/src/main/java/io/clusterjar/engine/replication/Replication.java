@@ -103,7 +103,7 @@ public final class Replication
         this.blockedClients = blockedClients;
         this.config = env.config();
         this.loading = loading;
-        this.clock = env.clock();
+        this.clock = env.steadyClock();
         this.timers = env.timers();
         this.replState = new ReplicationState(random.fork("replication-id"), pending);
         this.snapshots = new SyncSnapshots(env, dataset, this, disk);
@@ -274,8 +274,13 @@ public final class Replication
         replicas.disconnectAll();
     }
 
+    /** Returns the time for timeouts. */
     long nowMs() {
         return clock.nowMs();
+    }
+
+    long wallMs() {
+        return env.clock().nowMs();
     }
 
     /** Returns the stream's selected database, which a snapshot taken now must record. */
@@ -488,8 +493,8 @@ public final class Replication
         String version = config().profile().version();
         boolean known = isReplica() ? replicaRole.canPartialResync() : replState.backlog() != null;
         return known
-                ? new RdbInfo(version, nowMs(), 0, streamDb(), replState.id(), offset(), false)
-                : RdbInfo.of(version, nowMs(), 0);
+                ? new RdbInfo(version, wallMs(), 0, streamDb(), replState.id(), offset(), false)
+                : RdbInfo.of(version, wallMs(), 0);
     }
 
     /**

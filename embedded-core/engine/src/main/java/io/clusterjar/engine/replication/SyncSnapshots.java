@@ -42,7 +42,7 @@ final class SyncSnapshots {
     RdbInfo info() {
         return new RdbInfo(
                 replication.config().profile().version(),
-                replication.nowMs(),
+                replication.wallMs(),
                 0,
                 replication.streamDb(),
                 replication.replState().id(),

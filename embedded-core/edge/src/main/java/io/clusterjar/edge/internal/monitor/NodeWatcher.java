@@ -35,6 +35,7 @@ final class NodeWatcher implements DeploymentListener {
     private final Deployment deployment;
     private final NodeRuntime runtime;
     private final List<WatchedNode> nodes;
+    private final ClockSteps clockSteps;
     private final Thread fileThread = new Thread(this::syncFilesUntilClosed, "clusterjar-edge-monitor");
 
     private volatile long sampledRealNs;
@@ -46,12 +47,14 @@ final class NodeWatcher implements DeploymentListener {
         this.deployment = deployment;
         runtime = deployment.launcher().runtime();
         nodes = servers.stream().map(server -> new WatchedNode(server, monitor)).toList();
+        clockSteps = new ClockSteps(monitor, runtime.time(), servers);
     }
 
     /** Takes the first samples and starts the timer. */
     NodeWatcher start() {
         deployment.atSafepoint(() -> {
             nodes.forEach(WatchedNode::sample);
+            clockSteps.sample();
             deployment.launcher().lifecycle().addListener(this);
             scheduleSample();
         });
@@ -75,6 +78,7 @@ final class NodeWatcher implements DeploymentListener {
         scheduleSample();
         try {
             nodes.forEach(WatchedNode::sample);
+            clockSteps.sample();
             monitor.deliverDueEvents();
         } catch (OutOfMemoryError e) {
             return; // the next sample publishes the same changes

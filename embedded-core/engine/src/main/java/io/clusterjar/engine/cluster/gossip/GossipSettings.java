@@ -71,6 +71,11 @@ public interface GossipSettings {
         return true;
     }
 
+    /** Returns false if the timestamps of other nodes cannot be compared with this node's. */
+    default boolean sharesClock() {
+        return true;
+    }
+
     /** Returns false after {@code DEBUG DISABLE-CLUSTER-RECONNECTION 1}. */
     default boolean reconnects() {
         return true;

@@ -344,7 +344,7 @@ final class PacketProcessor {
         }
         if (!failing && node.pingSentMs() == 0 && node.countFailureReports(nowMs, settings.nodeTimeoutMs() * 2) == 0) {
             long pongMs = BusCodec.gossipPongS(bytes, at) * 1000;
-            if (pongMs <= nowMs + FUTURE_TOLERANCE_MS) {
+            if (settings.sharesClock() && pongMs <= nowMs + FUTURE_TOLERANCE_MS) {
                 node.onGossipedPong(pongMs);
             }
         }

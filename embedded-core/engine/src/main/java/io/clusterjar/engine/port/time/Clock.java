@@ -23,6 +23,15 @@ public interface Clock {
     }
 
     /**
+     * Returns a clock that never steps. Its wall time starts at the runtime's, and then follows monotonic time. From the
+     * first call on, the node must measure its timeouts with that clock, because a step of the wall clock no longer
+     * causes a {@linkplain Skippable#onClockShifted shift}.
+     */
+    default Clock steady() {
+        return this;
+    }
+
+    /**
      * Returns the clock for heartbeats and failure detection. It is paused while a clock advance skips idle time, and
      * its wall time does not follow {@linkplain Skippable#onClockShifted shifts}. See {@link Skippable}.
      */
