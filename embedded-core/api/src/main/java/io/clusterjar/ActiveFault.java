@@ -119,7 +119,25 @@ public final class ActiveFault implements Fault {
          *
          * @since 0.2.0
          */
-        WIPE
+        WIPE,
+        /**
+         * A damaged or missing file of a node that is down. It ends when the node starts.
+         *
+         * @since 0.2.0
+         */
+        DAMAGE_FILE,
+        /**
+         * The loss of all files of a node that is down. It ends when the node starts.
+         *
+         * @since 0.2.0
+         */
+        LOSE_DISK,
+        /**
+         * A disk that returns to an earlier state whenever its node stops.
+         *
+         * @since 0.2.0
+         */
+        ROLLBACK_DISK
     }
 
     private final FaultRegistry.Entry entry;

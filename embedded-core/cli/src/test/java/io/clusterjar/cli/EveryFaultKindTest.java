@@ -190,6 +190,12 @@ class EveryFaultKindTest {
             case CONFIG -> asSpec("config node-4 name=timeout value=60", node + ",'name':'timeout','value':'60'");
             case MOVE -> asSpec("move node-2 from=0", "'node':'node-2','from':0");
             case WIPE -> asSpec("wipe node-4", node);
+            case DAMAGE_FILE ->
+                asSpec(
+                        "damage-file node-4 mode=missing file=nodes.conf",
+                        node + ",'mode':'missing','file':'nodes.conf'");
+            case LOSE_DISK -> asSpec("lose-disk node-4", node);
+            case ROLLBACK_DISK -> asSpec("rollback-disk node-4", node);
             case CHAOS ->
                 new Case(
                         "chaos \"@1h+1s pause node-4\" --seed 7",

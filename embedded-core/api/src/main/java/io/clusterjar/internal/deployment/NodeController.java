@@ -261,10 +261,12 @@ public final class NodeController implements Resettable {
         }
     }
 
-    /** Unregisters the node's pause and crash faults. */
+    /** Unregisters the node's pause, and the faults that last while it is down. */
     public void clearProcessFaults(Server node) {
         faults.unregister(Kind.PAUSE, node);
         faults.unregister(Kind.CRASH, node);
+        faults.unregister(Kind.DAMAGE_FILE, node);
+        faults.unregister(Kind.LOSE_DISK, node);
     }
 
     /** Heals all faults except paused migrations. If nodes cannot start, it starts the others and then throws. */

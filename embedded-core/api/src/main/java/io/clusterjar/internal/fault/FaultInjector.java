@@ -185,7 +185,11 @@ public final class FaultInjector {
         if (fault.has("successor")) {
             return reassign(fault);
         }
-        boolean needsRedis = fault.kind() == Kind.LOADING || fault.type().target() == Target.OPERATION;
+        boolean needsRedis =
+                switch (fault.kind()) {
+                    case LOADING, DAMAGE_FILE, LOSE_DISK, ROLLBACK_DISK -> true;
+                    default -> fault.type().target() == Target.OPERATION;
+                };
         List<AppInstance> instances = fault.instanceNames().stream()
                 .map(name -> attribute("node", () -> deployment.instances().named(name)))
                 .toList();

@@ -74,7 +74,7 @@ public final class NodeFault implements Fault {
                         || switch (value.kind()) {
                             case PAUSE ->
                                 node.managedNode().state() == ManagedNode.State.PAUSED; // excludes DEBUG SLEEP
-                            case CRASH -> node.state() == NodeState.DOWN;
+                            case CRASH, DAMAGE_FILE, LOSE_DISK -> node.state() == NodeState.DOWN;
                             case ADDRESS, LOADING -> node.deployment().servers().contains(node); // until it is removed
                             default -> true;
                         });

@@ -43,6 +43,8 @@ public final class NodeFaults {
                         fault,
                         "slow disk",
                         on -> machines.slowDisk(machine, on ? fault.duration("duration") : Duration.ZERO));
+            case DAMAGE_FILE, LOSE_DISK -> new FileFaults(node, fault).damage(false);
+            case ROLLBACK_DISK -> new FileFaults(node, fault).rollBack();
             case SKEW -> node.clock().skew(fault.duration("offset"));
             case DRIFT -> node.clock().drift(fault.number("rate"));
             default -> throw new IllegalArgumentException(fault + " is not a fault of a node");
@@ -89,6 +91,7 @@ public final class NodeFaults {
                     }
                 });
             }
+            case DAMAGE_FILE, LOSE_DISK -> new FileFaults(node, fault).damage(true);
             default -> inject(node, fault);
         };
     }

@@ -1,8 +1,13 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.TimelineLane;
+import io.clusterjar.runtime.disk.FileDamage;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * Injects disk and clock faults into a deployment's nodes. They persist across restarts. Callable from any thread
@@ -28,6 +33,43 @@ public final class MachineFaults {
     public void slowDisk(ManagedNode node, Duration duration) {
         changeDisk(node, "an fsync takes " + duration.toMillis() + " ms", () -> node.disk()
                 .setSyncMs(duration.toMillis()));
+    }
+
+    /** Returns a node's files, without the faults of its disk. Use them at a safepoint. */
+    public Disk files(ManagedNode node) {
+        return node.disk().withoutFaults();
+    }
+
+    /** Damages a file of a node that is down. */
+    public void damageFile(ManagedNode node, String file, FileDamage damage, int bytes) {
+        changeDisk(node, "damaged " + file, () -> damage.apply(files(node), file, bytes));
+    }
+
+    /** Deletes the files of a node that is down. */
+    public void loseDisk(ManagedNode node) {
+        changeDisk(node, "disk lost", node::deleteFiles);
+    }
+
+    /** Sets whether the node's files return to their current content whenever it stops. */
+    public void rollBackDisk(ManagedNode node, boolean on) {
+        changeDisk(
+                node,
+                on ? "disk copied" : "disk keeps its changes again",
+                () -> node.setAfterStop(on ? copy(node) : null));
+    }
+
+    /** Copies the files, and returns the action that restores them. */
+    private Runnable copy(ManagedNode node) {
+        Disk disk = files(node);
+        Map<String, byte[]> copy = new TreeMap<>();
+        disk.list().forEach(name -> copy.put(name, Objects.requireNonNull(disk.read(name), name)));
+        Runnable restoreHistory = launcher.requests().recordingSwitch().rememberFiles(node);
+        return () -> {
+            node.deleteFiles();
+            copy.forEach(disk::replace);
+            restoreHistory.run();
+            launcher.lifecycle().record(node, EventKind.NOTE, "disk rolled back");
+        };
     }
 
     private void changeDisk(ManagedNode node, String description, Runnable change) {

@@ -51,6 +51,8 @@ public final class ManagedNode {
     /** An RDB file that only carries the data across one restart, or null. */
     private @Nullable String temporaryRdb;
 
+    private @Nullable Runnable afterStop;
+
     private volatile State state = State.DOWN;
     /** The number of incarnations so far. */
     private int incarnations;
@@ -152,6 +154,11 @@ public final class ManagedNode {
 
     FaultyDisk disk() {
         return disk;
+    }
+
+    /** Sets the action that runs whenever the process has ended and closed its files, or null for none. */
+    void setAfterStop(@Nullable Runnable action) {
+        afterStop = action;
     }
 
     /** Returns the address under which this node knows {@code peer}, which may have moved since. */
@@ -387,6 +394,9 @@ public final class ManagedNode {
         redisInstance = null;
 
         disk.detach();
+        if (afterStop != null) {
+            afterStop.run();
+        }
     }
 
     void recordState() {

@@ -116,6 +116,12 @@ public final class RecordingSwitch {
         }
     }
 
+    /** Returns the action that notes that a node's files have returned to their current content. */
+    Runnable rememberFiles(ManagedNode node) {
+        RequestRecording current = recording;
+        return current == null ? () -> {} : current.node(node.name()).history().rememberFiles();
+    }
+
     /** Discards the recorded requests. Called at a safepoint. */
     public void clear() {
         RequestRecording current = recording;

@@ -59,6 +59,8 @@ class FaultKindsTest {
     private static final Duration LENGTH = ofSeconds(2);
     private static final Set<Kind> REAL_TIME = EnumSet.of(Kind.SPEED, Kind.FREEZE);
     private static final Set<Kind> ONLY_LISTED = EnumSet.of(Kind.CHAOS, Kind.MIGRATION);
+    /** These change no traffic by themselves, and have their own tests. */
+    private static final Set<Kind> NEED_ANOTHER_EVENT = EnumSet.of(Kind.ROLLBACK_DISK);
     /** Gives every run the same timers. */
     private static final String NO_EFFECT = "drift node-1 rate=1";
 
@@ -181,7 +183,12 @@ class FaultKindsTest {
                         Kind.CONFIG,
                         Map.of("node", "node-1", "name", "min-replicas-to-write", "value", 3)),
                 built("move node-2 from=0", Kind.MOVE, Map.of("node", "node-2", "from", 0)),
-                built("wipe node-4", Kind.WIPE, Map.of("node", "node-4")));
+                built("wipe node-4", Kind.WIPE, Map.of("node", "node-4")),
+                built(
+                        "damage-file node-1 mode=torn-tail bytes=3",
+                        Kind.DAMAGE_FILE,
+                        Map.of("node", "node-1", "mode", "torn-tail", "bytes", 3)),
+                built("lose-disk node-1", Kind.LOSE_DISK, Map.of("node", "node-1")));
     }
 
     /** Returns the case of a kind that has no Java method of its own. */
@@ -204,6 +211,7 @@ class FaultKindsTest {
     void shouldHaveACaseForEveryKind() {
         Set<Kind> covered = EnumSet.copyOf(REAL_TIME);
         covered.addAll(ONLY_LISTED);
+        covered.addAll(NEED_ANOTHER_EVENT);
         cases().forEach(each -> covered.add(FaultSpec.parse(each.text).faultKind()));
 
         assertThat(covered).containsExactly(Kind.values());

@@ -256,6 +256,19 @@ public final class NodeHistory implements DataHistory {
         discard(Event.POWER_LOSS, "", before, offline);
     }
 
+    /** Returns the action to run after {@link #onTerminated} if the files have returned to their current content. */
+    public Runnable rememberFiles() {
+        Position oldAof = aofWritten();
+        Position oldCheckpoint = checkpoint;
+        Save oldSave = saved;
+        return () -> {
+            setAof(oldAof);
+            aofSynced = oldAof;
+            checkpoint = oldCheckpoint;
+            saved = oldSave;
+        };
+    }
+
     // ---- replication
 
     @Override

@@ -87,6 +87,11 @@ public final class FaultyDisk implements Disk {
         syncMs = durationMs;
     }
 
+    /** Returns the decorated disk, which the faults do not affect. */
+    public Disk withoutFaults() {
+        return disk;
+    }
+
     private void checkSpace(String name) {
         if (full) {
             throw failure("write " + name, "No space left on device");

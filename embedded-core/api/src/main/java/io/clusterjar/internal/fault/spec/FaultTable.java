@@ -16,6 +16,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.LinkCut;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.runtime.disk.FileDamage;
 import io.clusterjar.runtime.virtualnet.LinkRule;
 import io.clusterjar.runtime.virtualnet.LinkRules;
 import io.clusterjar.runtime.virtualnet.StreamRules;
@@ -32,6 +33,7 @@ public final class FaultTable {
 
     private static final int MAX_DRIFT = 100;
     private static final int MAX_SPEED = 10_000;
+    private static final int MAX_DAMAGED_BYTES = 16 * 1024 * 1024;
     private static final Set<String> ADDRESS_PARAMETERS = Set.of("port", "tls-port", "bind");
 
     private FaultTable() {}
@@ -214,7 +216,26 @@ public final class FaultTable {
             case WIPE ->
                 new FaultType(kind, OPERATION, "", "Destroys a replica. Healing replaces it with an empty node.")
                         .with(Target.node(Range.REPLICAS, "A replica that is up."));
+            case DAMAGE_FILE ->
+                new FaultType(kind, NODE, "", "Kills a node and damages one of its files. Healing only restarts it.")
+                        .with(
+                                Parameter.choice("mode", damageModes(), "The damage."),
+                                new Parameter("file", Parameter.Type.TEXT, Range.NOT_EMPTY, "A glob of the file name.")
+                                        .orElse("*.incr.aof"),
+                                integer(
+                                                "bytes",
+                                                Range.between(1, MAX_DAMAGED_BYTES),
+                                                "The length of the tail, or the distance of the byte from the end.")
+                                        .orElse(16));
+            case LOSE_DISK ->
+                new FaultType(kind, NODE, "", "Kills a node and deletes all its files. Healing only restarts it.");
+            case ROLLBACK_DISK ->
+                new FaultType(kind, DISK, "", "Copies a node's files, and restores that copy whenever the node stops.");
         };
+    }
+
+    private static Object[] damageModes() {
+        return Arrays.stream(FileDamage.values()).map(Parameter::kebabCase).toArray();
     }
 
     private static Parameter time(String name, Range range, String description) {
