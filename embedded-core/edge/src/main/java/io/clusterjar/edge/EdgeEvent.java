@@ -59,7 +59,9 @@ public record EdgeEvent(Instant time, String machine, Optional<String> node, Typ
          *
          * @since 0.2.0
          */
-        CLOCK_STEPPED
+        CLOCK_STEPPED,
+        /** A node has found a damaged or missing file, has set all its files aside, and has started empty. */
+        FILES_DAMAGED
     }
 
     /** Returns the log line: the machine, the node and the message. */

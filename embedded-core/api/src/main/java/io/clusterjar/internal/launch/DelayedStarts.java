@@ -61,10 +61,10 @@ public final class DelayedStarts {
      * Continues the loads of a deployment that is starting. Nodes read their data one after the other, but their delays
      * run concurrently. Returns true when all have finished.
      */
-    static boolean load(List<ManagedNode> nodes) {
+    boolean load(List<ManagedNode> nodes) {
         boolean finished = true;
         for (ManagedNode node : nodes) {
-            if (!node.isDown() && !node.instance().load()) {
+            if (!node.isDown() && !launcher.lifecycle().damage().load(node)) {
                 if (node.instance().loadDelayMs() == 0) {
                     return false;
                 }

@@ -32,7 +32,7 @@ final class JointStart implements Supplier<Boolean> {
             launched = true;
             launcher.launchAll();
         }
-        if (!DelayedStarts.load(launcher.nodes())) {
+        if (!launcher.delayedStarts().load(launcher.nodes())) {
             return false;
         }
         launcher.data()

@@ -235,7 +235,7 @@ public final class Launcher implements AutoCloseable {
 
     private boolean startWhenLoaded(ManagedNode node) {
         try {
-            if (!node.instance().load()) {
+            if (!lifecycle.damage().load(node)) {
                 return delayedStarts.schedule(node);
             }
             node.start();

@@ -41,12 +41,18 @@ public final class NodeLifecycle {
     private @Nullable DeploymentFiles files;
 
     private final CompositeListener listener = new CompositeListener();
+    private final DamageRecovery damage;
 
     NodeLifecycle(Launcher launcher, NodeRuntime runtime, TimelineRecorder recorder, DeploymentLayout layout) {
         this.launcher = launcher;
         this.runtime = runtime;
         this.recorder = recorder;
         this.layout = layout;
+        damage = new DamageRecovery(launcher);
+    }
+
+    public DamageRecovery damage() {
+        return damage;
     }
 
     /** Sets the persistent metadata. Called before the first node starts. */
@@ -87,6 +93,7 @@ public final class NodeLifecycle {
 
     /** Creates a new incarnation of the node. It listens, but does not yet replicate or gossip. */
     void launch(ManagedNode managedNode) {
+        damage.beforeLaunch(managedNode);
         NodeHost host = runtime.createHost(managedNode.name());
         try {
             NodeDefinition definition = managedNode.definition();

@@ -102,7 +102,8 @@ final class ClusterHost implements ClusterPorts {
 
     @Override
     public void saveNodes(byte[] content, boolean fsync) {
-        disk.replace(nodesFile(), content, fsync || env.config().protectsData());
+        boolean protects = env.config().protectsData();
+        disk.replace(nodesFile(), protects ? NodesFileCheck.withChecksum(content) : content, fsync || protects);
         trace.onSaved();
     }
 

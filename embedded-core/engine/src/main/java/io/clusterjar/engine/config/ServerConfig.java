@@ -65,6 +65,7 @@ public final class ServerConfig {
     private boolean lenient;
 
     private boolean protectsData;
+    private boolean continuesAfterDamage;
     private int siteCopies;
     private boolean changedProfile;
     private int changeIndex; // index of the parameter being changed, for the error reply
@@ -93,6 +94,7 @@ public final class ServerConfig {
         injectedBug = other.injectedBug;
         lenient = other.lenient;
         protectsData = other.protectsData;
+        continuesAfterDamage = other.continuesAfterDamage;
         siteCopies = other.siteCopies;
         changedProfile = other.changedProfile;
         imported = other.imported;
@@ -173,6 +175,7 @@ public final class ServerConfig {
         converted.latin1Values = latin1Values;
         converted.injectedBug = injectedBug;
         converted.protectsData = protectsData;
+        converted.continuesAfterDamage = continuesAfterDamage;
         converted.siteCopies = siteCopies;
         return converted;
     }
@@ -193,6 +196,7 @@ public final class ServerConfig {
                 && commandRenames.equals(other.commandRenames)
                 && Objects.equals(filePath, other.filePath)
                 && protectsData == other.protectsData
+                && continuesAfterDamage == other.continuesAfterDamage
                 && siteCopies == other.siteCopies
                 && injectedBug == other.injectedBug;
     }
@@ -222,6 +226,18 @@ public final class ServerConfig {
 
     public boolean protectsData() {
         return protectsData;
+    }
+
+    /** Lets an edge node set damaged files aside and start empty, although no other node has its data. */
+    public void continueAfterDamage() {
+        continuesAfterDamage = true;
+    }
+
+    /** Returns true if this edge node sets damaged files aside, and false if it refuses to start. */
+    public boolean continuesAfterDamage() {
+        return continuesAfterDamage
+                || siteCopies > 0
+                || !text(ConfigKey.REPLICAOF).isEmpty();
     }
 
     /** Makes this a node of an edge site, in which each shard has {@code copies} nodes. Implies {@link #protectData}. */

@@ -97,6 +97,9 @@ public final class RedisNode implements RedisInstance {
         startupLoader = null;
         started = true;
         loaded.complete();
+        if (parts.config.protectsData() && parts.aof.isEnabled() && parts.aof.canShutDown()) {
+            DamageCheck.markAof(parts.disk, parts.trace);
+        }
         parts.saving.start();
         parts.replication.start();
         parts.replication.restore(loaded.replicationInfo(), loaded.expiredKeys(), !view.isMaster());

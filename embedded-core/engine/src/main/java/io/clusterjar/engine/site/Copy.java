@@ -4,25 +4,14 @@ import io.clusterjar.engine.persistence.aof.AofStamp;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.replication.Replication;
-import io.clusterjar.engine.util.Bytes;
 import java.util.function.BooleanSupplier;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The position and the promise of one node. The AOF stores the position with each batch of writes. The promise is in a
- * file of its own, because a replica also makes one while it has no writable AOF:
- *
- * <pre>
- * 1 BALLOT CRC32C LF      the format version, the promise, and the checksum of both in hex
- * </pre>
- *
- * Confined to the node's thread.
+ * The position and the promise of one node. The AOF stores the position with each batch of writes. The promise is in the
+ * {@link PromiseFile}, because a replica also makes one while it has no writable AOF. Confined to the node's thread.
  */
 final class Copy implements AofStamp.Source {
-    private static final String PROMISE_FILE = "promise";
-    private static final String VERSION = "1 ";
-
     private final Disk disk;
     private final AppendOnlyFile aof;
     private final Replication replication;
@@ -53,24 +42,9 @@ final class Copy implements AofStamp.Source {
         term = stamp.term().isEmpty() ? null : Term.parse(stamp.term());
         offset = stamp.offset();
         durable = null;
-        promise = Ballot.NONE;
-        byte[] file = disk.read(PROMISE_FILE);
-        if (file == null) {
-            return true;
-        }
-        String text = Bytes.text(file);
-        int end = text.lastIndexOf(' ');
-        if (!text.startsWith(VERSION) || !text.equals(withChecksum(text.substring(0, end)))) {
-            return false;
-        }
-        promise = Ballot.parse(text.substring(VERSION.length(), end));
-        return true;
-    }
-
-    private static String withChecksum(String text) {
-        CRC32C crc = new CRC32C();
-        crc.update(Bytes.latin1(text));
-        return text + " " + Long.toHexString(crc.getValue()) + "\n";
+        Ballot stored = PromiseFile.read(disk);
+        promise = stored == null ? Ballot.NONE : stored;
+        return stored != null;
     }
 
     @Nullable
@@ -91,7 +65,7 @@ final class Copy implements AofStamp.Source {
     /** Stores a promise before it is sent. */
     void promise(Ballot ballot) {
         if (ballot.isAfter(promise)) {
-            disk.replace(PROMISE_FILE, Bytes.latin1(withChecksum(VERSION + ballot)), true);
+            PromiseFile.write(disk, ballot);
             promise = ballot;
         }
     }
@@ -123,7 +97,7 @@ final class Copy implements AofStamp.Source {
             aof.syncStamp(); // after a failure, the AOF is rewritten or the node is held at its next start
         }
         if (!promise.equals(Ballot.NONE)) {
-            disk.delete(PROMISE_FILE);
+            PromiseFile.write(disk, Ballot.NONE);
             promise = Ballot.NONE;
         }
     }

@@ -192,10 +192,21 @@ public final class FileDisk implements Disk {
     public Runnable startRename(String from, String to) {
         Path source = resolve(from);
         Path target = resolve(to);
-        return unlinkDeferred(target, "renaming", from, () -> {
+        boolean moves = !folderOf(source).equals(folderOf(target));
+        Runnable finish = unlinkDeferred(target, "renaming", from, () -> {
+            if (moves && !Files.isDirectory(folderOf(target))) {
+                Files.createDirectories(folderOf(target));
+                DirectorySync.sync(folderOf(folderOf(target)), platform);
+            }
             new FileUnlinker(platform).rename(source, target);
             return true;
         });
+        return !moves
+                ? finish
+                : () -> {
+                    finish.run();
+                    finishUnlink(() -> {}, folderOf(source), "renaming", from);
+                };
     }
 
     /**

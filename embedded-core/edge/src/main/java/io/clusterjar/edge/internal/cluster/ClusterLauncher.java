@@ -13,14 +13,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.settings.NodeSettings;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 
 /** Starts the nodes of a machine, each as a cluster of its own without slots. */
 public final class ClusterLauncher {
@@ -42,9 +35,6 @@ public final class ClusterLauncher {
             configure(resolved, cluster);
             requireOwnPort(settings, resolved, cluster);
             announceBoundAddress(resolved);
-            for (int node = 1; node <= cluster.nodeCount(); node++) {
-                dropIdentityWithoutData(settings, settings.directory().resolve("node-" + node), resolved.config());
-            }
         });
         return Machine.owning(settings, builder.start());
     }
@@ -126,27 +116,6 @@ public final class ClusterLauncher {
                 && !bind.contains(" ")
                 && !new Address(bind, 0).isWildcard()) {
             resolved.config().set(ConfigKey.CLUSTER_ANNOUNCE_IP, bind);
-        }
-    }
-
-    /** A master that kept its node ID but lost its AOF would return empty, and its replicas would copy that. */
-    private static void dropIdentityWithoutData(MachineSettings settings, Path directory, ServerConfig config) {
-        Path identity = directory.resolve(config.text(ConfigKey.CLUSTER_CONFIG_FILE));
-        if (!Files.isRegularFile(identity)) {
-            return;
-        }
-        String aof = config.text(ConfigKey.APPENDFILENAME);
-        try (Stream<Path> files = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
-            if (files.map(file -> String.valueOf(file.getFileName()))
-                    .noneMatch(name -> name.startsWith(aof) || name.endsWith("checkpoint"))) {
-                Files.move(identity, Path.of(identity + ".without-data"), StandardCopyOption.REPLACE_EXISTING);
-                System.getLogger("io.clusterjar.edge")
-                        .log(
-                                System.Logger.Level.WARNING,
-                                settings.name() + ": " + directory + " has no AOF, so its node joins as a new one");
-            }
-        } catch (IOException | UncheckedIOException e) {
-            throw new StartFailedException(settings.name() + " cannot start: " + e, e);
         }
     }
 }

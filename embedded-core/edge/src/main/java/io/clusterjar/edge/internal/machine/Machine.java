@@ -56,6 +56,7 @@ public final class Machine implements AutoCloseable {
 
     /** Starts deriving events, health and meters from the nodes. */
     public void startMonitoring() {
+        DamageReporter.start(this, monitor);
         closeLater(monitor.watch(deployment(), nodes));
         if (ownsDeployment) {
             closeLater(

@@ -51,7 +51,7 @@ final class EventLimiter {
             case LINK_UP, LINK_DOWN -> EdgeEvent.Type.LINK_UP;
             case DISK_FAILED, DISK_LOW, DISK_OK -> EdgeEvent.Type.DISK_OK;
             case CLUSTER_UP, CLUSTER_DOWN -> EdgeEvent.Type.CLUSTER_UP;
-            case CLUSTER_CHANGED, OUTBOX, BACKUP, CLOCK_STEPPED -> type;
+            case FILES_DAMAGED, CLUSTER_CHANGED, OUTBOX, BACKUP, CLOCK_STEPPED -> type;
         };
     }
 

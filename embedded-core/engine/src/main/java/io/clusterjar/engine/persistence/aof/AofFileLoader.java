@@ -74,6 +74,16 @@ final class AofFileLoader implements AutoCloseable {
         return commands + (rdbLoader == null ? 0 : rdbLoader.loaded());
     }
 
+    /** Returns true until the RDB preamble, if there is one, has been read. */
+    boolean isInRdb() {
+        return rdb != null && reader == null;
+    }
+
+    /** Returns true if the preamble has a version or a type that this node does not read. */
+    boolean isUnsupported() {
+        return rdbLoader != null && rdbLoader.isUnsupported();
+    }
+
     long lengthBytes() {
         return source.lengthBytes();
     }
@@ -145,8 +155,8 @@ final class AofFileLoader implements AutoCloseable {
 
     private void apply(AofReader requests, Args args, CommandReplayer replay) {
         if (!replay.isKnown(args)) {
-            throw new CorruptAofException("Unknown command '" + args.text(0) + "' reading the append only file " + path
-                    + " at byte " + requests.startOffset() + advice(args, requests));
+            throw CorruptAofException.refusal("Unknown command '" + args.text(0) + "' reading the append only file "
+                    + path + " at byte " + requests.startOffset() + advice(args, requests));
         }
         List<Args> open = transaction;
         if (args.is(0, "multi")) {

@@ -35,7 +35,7 @@ final class AofFiles {
         return inDirectory("temp-rewriteaof-" + baseName());
     }
 
-    private String manifestName() {
+    String manifestName() {
         return inDirectory(baseName() + ".manifest");
     }
 
@@ -90,7 +90,7 @@ final class AofFiles {
     }
 
     private void save(AofManifest next) {
-        disk.replace(manifestName(), next.text());
+        disk.replace(manifestName(), config.protectsData() ? next.textWithChecksum() : next.text());
         manifest = next;
     }
 

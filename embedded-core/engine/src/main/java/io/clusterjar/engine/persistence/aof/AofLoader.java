@@ -7,6 +7,7 @@ import io.clusterjar.engine.core.DatasetLoader;
 import io.clusterjar.engine.core.InProcessCalls;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.engine.persistence.rdb.RdbChecksum;
 import io.clusterjar.engine.persistence.rdb.RdbHeader;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.LoadingLog;
@@ -179,10 +180,20 @@ final class AofLoader implements DatasetLoader {
             if (!loaded.load(bytes, replay, parts.size() == 1)) {
                 return false;
             }
-        } catch (CorruptRdbException e) {
+        } catch (CorruptAofException e) {
+            throw e;
+        } catch (RuntimeException e) { // a wrong length can also look like a lack of memory
+            boolean damaged = env.config().protectsData()
+                    && loaded.isInRdb()
+                    && (first.isRdb() || e instanceof CorruptRdbException && !loaded.isUnsupported())
+                    && hasWrongChecksum(first);
+            if (!damaged && !(e instanceof CorruptRdbException)) {
+                throw e;
+            }
             throw new CorruptAofException(
                     "Error reading the RDB base file " + files.path(first) + ", AOF loading aborted: " + e.getMessage(),
-                    e);
+                    e,
+                    damaged);
         }
         replicationInfo = loaded.replicationInfo();
         entries += loaded.entries();
@@ -200,10 +211,19 @@ final class AofLoader implements DatasetLoader {
         return true;
     }
 
+    private boolean hasWrongChecksum(AofManifest.Part rdb) {
+        try (ByteSource source = files.open(rdb)) {
+            return RdbChecksum.isWrong(source);
+        }
+    }
+
     private AofFileLoader openPart(AofManifest.Part first) {
         long offset = startOffset;
         startOffset = 0;
         boolean rdb = offset == 0 && isRdb(first);
+        if (!rdb && first.isRdb() && env.config().protectsData()) { // Redis takes an empty file for an empty AOF
+            throw new CorruptAofException("The base file " + files.path(first) + " is not an RDB file");
+        }
         partLog = new LoadingLog(logger, env.clock());
         if (rdb) {
             partLog.log("Reading RDB base file on AOF loading...");
@@ -225,7 +245,8 @@ final class AofLoader implements DatasetLoader {
     private void truncate(AofManifest.Part file, long validBytes, boolean last) {
         String path = files.path(file);
         if (!env.config().flag(ConfigKey.AOF_LOAD_TRUNCATED)) {
-            throw new CorruptAofException("Unexpected end of file reading the append only file " + path + " after byte "
+            throw CorruptAofException.refusal("Unexpected end of file reading the append only file " + path
+                    + " after byte "
                     + validBytes + ". You can: 1) Make a backup of your AOF file, then use ./redis-check-aof --fix "
                     + "<filename.manifest>. 2) Alternatively you can set the 'aof-load-truncated' configuration "
                     + "option to yes and restart the server.");

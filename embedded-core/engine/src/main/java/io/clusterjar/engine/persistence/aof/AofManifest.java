@@ -33,11 +33,20 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         Part(String name, long sequence) {
             this(name, sequence, false);
         }
+
+        boolean isRdb() {
+            return name.endsWith(RDB_BASE);
+        }
     }
 
     static final AofManifest EMPTY = new AofManifest(null, List.of(), List.of(), 0);
 
-    private static final String INCREMENT = ".incr.aof";
+    static final String INCREMENT = ".incr.aof";
+
+    private static final String RDB_BASE = ".base.rdb";
+    /** Begins the first line on an edge node. The CRC-32C of the other lines follows, in hex. Redis skips the line. */
+    private static final String CHECKSUM_LINE = "#cj1 ";
+
     private static final String CHECKSUMS = "cj-checksums";
     private static final int MAX_LINE_BYTES = 1024;
     private static final String BAD_FORMAT = "Invalid AOF manifest file format";
@@ -83,7 +92,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         }
         int kept = increments.size() - newIncrements;
         newHistory.addAll(increments.subList(0, kept));
-        Part newBase = new Part(baseName + "." + sequence + (asRdb ? ".base.rdb" : ".base.aof"), sequence);
+        Part newBase = new Part(baseName + "." + sequence + (asRdb ? RDB_BASE : ".base.aof"), sequence);
         return new AofManifest(
                 newBase,
                 List.copyOf(newHistory),
@@ -124,6 +133,23 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         return Bytes.utf8(text.toString());
     }
 
+    /** Returns the text after a line with its checksum. */
+    byte[] textWithChecksum() {
+        String lines = Bytes.text(text());
+        return Bytes.latin1(checksumLine(lines) + lines);
+    }
+
+    private static String checksumLine(String lines) {
+        return CHECKSUM_LINE + Integer.toHexString(AofBatch.checksum(Bytes.latin1(lines), 0, lines.length())) + "\n";
+    }
+
+    private static void verifyChecksum(String text, String file) {
+        if (text.startsWith(CHECKSUM_LINE) && !text.startsWith(checksumLine(text.substring(text.indexOf('\n') + 1)))) {
+            throw new CorruptAofException(
+                    "The AOF manifest " + file + " does not match the checksum in its first line");
+        }
+    }
+
     private static void line(StringBuilder text, Part part, char type) {
         text.append("file ").append(quoted(part.name)).append(" seq ").append(part.sequence);
         text.append(" type ").append(type).append(part.checksums ? " " + CHECKSUMS + " 1\n" : "\n");
@@ -157,6 +183,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         if (text.length == 0) {
             throw new CorruptAofException(file + ": Found an empty AOF manifest");
         }
+        verifyChecksum(Bytes.text(text), file);
         Part base = null;
         List<Part> history = new ArrayList<>();
         List<Part> increments = new ArrayList<>();
@@ -243,7 +270,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         for (int i = 0; i < fields.count(); i += 2) {
             if (fields.is(i, CHECKSUMS)) {
                 if (!fields.is(i + 1, "1")) {
-                    throw new CorruptAofException(location + "A later version of clusterjar wrote this file");
+                    throw CorruptAofException.refusal(location + "A later version of clusterjar wrote this file");
                 }
                 return true;
             }

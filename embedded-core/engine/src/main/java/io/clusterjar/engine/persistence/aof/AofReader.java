@@ -195,8 +195,8 @@ final class AofReader {
         if (needed > buffer.length) {
             long length = Math.min(Disk.MAX_ARRAY_BYTES, Math.max(needed, 2L * buffer.length));
             if (needed > length || !memory.canAllocate(length)) {
-                throw new CorruptAofException("Unrecoverable error reading the append only file " + file + " at byte "
-                        + (base + start) + ": out of memory reading a command of " + needed + " bytes");
+                throw CorruptAofException.refusal("Unrecoverable error reading the append only file " + file
+                        + " at byte " + (base + start) + ": out of memory reading a command of " + needed + " bytes");
             }
             target = new byte[(int) length];
         }

@@ -107,7 +107,7 @@ final class AofVerifier implements AutoCloseable {
         }
         String tail = "The last " + tailBytes + " bytes of " + files.path(part) + " are incomplete or invalid";
         if (!env.config().flag(ConfigKey.AOF_LOAD_TRUNCATED)) {
-            throw new CorruptAofException(tail + ". Set aof-load-truncated to yes to cut them off");
+            throw CorruptAofException.refusal(tail + ". Set aof-load-truncated to yes to cut them off");
         }
         String kept = keep(part, validBytes);
         try (Disk.Appender file = files.disk().append(files.fileOf(part))) {

@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by the node's thread only.
  */
 public final class Checkpoints {
-    private static final String CHECKPOINT_FILE = "checkpoint";
+    public static final String CHECKPOINT_FILE = "checkpoint";
+
     private static final String TEMP_FILE = "temp-checkpoint";
     private static final String CLEAN_SHUTDOWN_MARKER = "ended-in-order";
     /** Marker file: an RDB was saved after the last checkpoint. It matters only if the AOF is disabled. */
