@@ -61,7 +61,12 @@ public record EdgeEvent(Instant time, String machine, Optional<String> node, Typ
          */
         CLOCK_STEPPED,
         /** A node has found a damaged or missing file, has set all its files aside, and has started empty. */
-        FILES_DAMAGED
+        FILES_DAMAGED,
+        /**
+         * A reason in {@link EdgeHealth} that has no other type has begun or ended: a full heap, a limit, a long pause
+         * or fsync, an invalid certificate, or a failure that makes the machine not live.
+         */
+        HEALTH_CHANGED
     }
 
     /** Returns the log line: the machine, the node and the message. */

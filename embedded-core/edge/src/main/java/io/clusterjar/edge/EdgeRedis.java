@@ -33,7 +33,10 @@ public final class EdgeRedis implements AutoCloseable {
         this.machine = machine;
         try {
             machine.startMonitoring();
-            client = new EdgeClient(machine.closeLater(new SessionPool(machine.name(), machine.nodes())));
+            client = new EdgeClient(
+                    machine.closeLater(new SessionPool(machine.name(), machine.nodes(), error -> machine.monitor()
+                            .liveness()
+                            .checkLinkage("the client", error))));
             outbox = outboxSettings == null ? null : new Outbox(OutboxService.start(machine, outboxSettings));
         } catch (RuntimeException | Error e) {
             machine.closeAfter(e);
@@ -81,7 +84,8 @@ public final class EdgeRedis implements AutoCloseable {
 
     /**
      * Returns the current health. It never waits for a node or a disk, and also works after {@link #close()}. The nodes
-     * are sampled four times a second, and the disk space once a second.
+     * are sampled four times a second, and the disk space once a second. If the heap is too full to describe the
+     * machine, the result is not ready, and that is its only reason.
      */
     public EdgeHealth health() {
         return machine.monitor().health();

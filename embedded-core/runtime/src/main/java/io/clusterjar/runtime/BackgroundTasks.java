@@ -1,5 +1,6 @@
 package io.clusterjar.runtime;
 
+import io.clusterjar.engine.util.Causes;
 import io.clusterjar.engine.util.Fifo;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
@@ -46,6 +47,7 @@ final class BackgroundTasks {
     private void startThread() {
         Thread thread = new Thread(this::run, threads.isEmpty() ? threadName : threadName + threads.size());
         thread.setDaemon(true);
+        Causes.prepareToCatch(Throwable.class, OutOfMemoryError.class, LinkageError.class);
         threads.add(thread);
         try {
             thread.start();
@@ -61,11 +63,20 @@ final class BackgroundTasks {
     private void run() {
         for (Runnable task = next(); task != null; task = next()) {
             try {
-                task.run();
-            } catch (Throwable e) {
-                SafeLog.log(LOG, Level.ERROR, "", threadName, ": background task failed", e);
+                runLogged(task);
+            } catch (OutOfMemoryError | LinkageError e) {
+                continue; // the arguments of the log call need memory and classes too
+            } finally {
+                onTaskDone();
             }
-            onTaskDone();
+        }
+    }
+
+    private void runLogged(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable e) {
+            SafeLog.log(LOG, Level.ERROR, "", threadName, ": background task failed", e);
         }
     }
 

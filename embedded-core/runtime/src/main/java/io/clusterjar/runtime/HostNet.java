@@ -13,6 +13,7 @@ import io.clusterjar.runtime.os.Closeables;
 import io.clusterjar.runtime.os.SocketListener;
 import io.clusterjar.runtime.os.SocketStream;
 import io.clusterjar.runtime.os.UnixListener;
+import io.clusterjar.runtime.tls.LoadedCertificates;
 import io.clusterjar.runtime.tls.TlsContexts;
 import io.clusterjar.runtime.tls.TlsLayer;
 import io.clusterjar.runtime.virtualnet.ListenerRegistry;
@@ -143,6 +144,11 @@ final class HostNet implements Net {
             TlsContexts contexts = tls == null ? runtime.tlsContexts(settings) : new TlsContexts(settings);
             tls = new TlsLayer(contexts, (work, onDone) -> host.runInBackground(0, work, onDone));
         }
+    }
+
+    @Nullable
+    LoadedCertificates certificates() {
+        return tls == null ? null : tls.certificates();
     }
 
     private TlsLayer tls() {

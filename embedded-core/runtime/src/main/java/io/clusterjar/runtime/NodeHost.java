@@ -13,6 +13,7 @@ import io.clusterjar.engine.util.SafeLog;
 import io.clusterjar.runtime.os.SocketOwner;
 import io.clusterjar.runtime.os.SocketStream;
 import io.clusterjar.runtime.tcp.Poller;
+import io.clusterjar.runtime.tls.LoadedCertificates;
 import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -138,6 +139,11 @@ public final class NodeHost implements SocketOwner {
         return net;
     }
 
+    /** Returns the certificates that the node has loaded, or null if it uses no TLS. */
+    public @Nullable LoadedCertificates certificates() {
+        return net.certificates();
+    }
+
     /**
      * Runs {@code task} on the loop after the current work, even if the node is suspended or dead. Called on the loop
      * or at a safepoint.
@@ -161,7 +167,12 @@ public final class NodeHost implements SocketOwner {
         long endNs = clock.iterationNs() + atLeastMs * NANOS_PER_MILLI;
         // Allocate the callbacks first. The heap may be full afterwards, and the completion must not be lost.
         @Nullable Throwable[] thrown = new Throwable[1];
-        Runnable complete = () -> onDone.accept(thrown[0]);
+        Runnable complete = () -> {
+            if (thrown[0] instanceof LinkageError unusableClass) {
+                throw unusableClass; // fails the node, as on its loop, because every later attempt would fail too
+            }
+            onDone.accept(thrown[0]);
+        };
         Runnable onLoop = () -> after(Math.max(0, (endNs - clock.iterationNs()) / NANOS_PER_MILLI), complete);
         runtime.runInBackground(() -> {
             thrown[0] = Callables.thrownBy(work);

@@ -100,9 +100,13 @@ public record OperationalState(
         return vitals == null ? null : vitals.storage().directory();
     }
 
-    /** Returns true if the node is a master that accepts writes. The {@code maxmemory} limit is not considered. */
+    /** Returns true if the node is a master that accepts writes. Memory and pauses count only on an edge node. */
     public boolean isWritable() {
-        return vitals != null && isMaster() && !vitals.lacksReplicas() && outage().isEmpty();
+        return vitals != null
+                && isMaster()
+                && !vitals.lacksReplicas()
+                && !vitals.obstacles().blocksWrites()
+                && outage().isEmpty();
     }
 
     /** Returns the last failure to write the AOF or an RDB file, unless a later write has succeeded. */

@@ -1,6 +1,7 @@
 package io.clusterjar.internal.process;
 
 import io.clusterjar.engine.node.NodeVitals;
+import io.clusterjar.engine.node.WriteObstacles;
 import java.util.Map;
 
 /** Reads the vitals of a real server from {@code INFO}. Parameters that it omits are taken to have their defaults. */
@@ -29,7 +30,8 @@ public final class InfoVitals {
                         "err".equals(fields.get("aof_last_bgrewrite_status")),
                         saveFailed,
                         saveFailed,
-                        number(fields, "rdb_last_save_time")));
+                        number(fields, "rdb_last_save_time")),
+                WriteObstacles.NONE);
     }
 
     /** Returns the value of a field, or -1 if it is missing. */

@@ -39,6 +39,11 @@ public final class ClientAcceptor implements Net.StreamAcceptor {
         return client;
     }
 
+    /** Returns true if {@code maxclients} leaves no room for another connection. */
+    public boolean isFull() {
+        return connections.count() + role.clusterConnections() >= env.settings().maxClients;
+    }
+
     private void admit(Connection client, Stream stream) {
         Settings settings = env.settings();
         if (connections.count() + role.clusterConnections() > settings.maxClients) {

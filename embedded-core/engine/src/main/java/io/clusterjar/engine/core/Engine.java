@@ -32,6 +32,7 @@ public final class Engine implements Settings.Listener, Pauses.Listener {
     private final Expiry expiry;
     private final NodeConditions conditions;
     private final UsedMemory usedMemory;
+    private final MemoryCheck memoryCheck;
     private final Dispatcher dispatcher;
     private final Clients clients;
     private final BlockedClients blockedClients;
@@ -82,7 +83,7 @@ public final class Engine implements Settings.Listener, Pauses.Listener {
 
         CallerChecks.addTo(checks, settings, access);
         checks.set(CommandCheck.Stage.PAUSE, new PauseCheck(pauses));
-        MemoryCheck memoryCheck = new MemoryCheck(ports.memory(), checks, eviction);
+        memoryCheck = new MemoryCheck(env.time(), ports.memory(), checks, eviction);
         checks.set(CommandCheck.Stage.MEMORY, memoryCheck);
 
         dispatcher = new Dispatcher(
@@ -239,6 +240,16 @@ public final class Engine implements Settings.Listener, Pauses.Listener {
 
     public UsedMemory usedMemory() {
         return usedMemory;
+    }
+
+    /** See {@link MemoryCheck#isHeapFull}. */
+    public boolean isHeapFull() {
+        return memoryCheck.isHeapFull();
+    }
+
+    /** See {@link MemoryCheck#isMaxMemoryReached}. */
+    public boolean isMaxMemoryReached() {
+        return memoryCheck.isMaxMemoryReached();
     }
 
     public Dispatcher dispatcher() {

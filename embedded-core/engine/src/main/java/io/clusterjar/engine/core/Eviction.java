@@ -34,6 +34,7 @@ final class Eviction {
     private final List<Candidate> candidates = new ArrayList<>(); // in ascending rank
     private int nextDatabase;
     private boolean full;
+    private long lastFullMs = Long.MIN_VALUE;
 
     Eviction(
             NodeEnvironment env,
@@ -62,6 +63,11 @@ final class Eviction {
         return full;
     }
 
+    /** Returns true if {@link #isFull} holds, or has held since a monotonic time. */
+    boolean wasFullSince(long sinceMs) {
+        return full || lastFullMs >= sinceMs;
+    }
+
     /**
      * Evicts keys until memory is within {@code maxmemory} or the limit per run is reached, like Redis'
      * {@code performEvictions}. Returns false if no evictable key is left. Nothing is evicted while a script is
@@ -70,6 +76,9 @@ final class Eviction {
     boolean evictIfNeeded() {
         if (execution.isSuspended()) {
             return true;
+        }
+        if (full) {
+            lastFullMs = env.monotonicMs();
         }
         full = false;
         if (!isEnabled() || usedMemory.countedBytes() <= settings.maxMemoryBytes || !isSafeToEvict()) {

@@ -13,12 +13,18 @@ import org.jspecify.annotations.Nullable;
 final class MemoryCheck implements CommandCheck {
     private static final Rejection OOM = Rejection.of(CommandError.outOfMemory().text());
 
+    /** The time for which a reached limit counts as reached, because the usage fluctuates around it. */
+    static final long HOLD_MS = 2000;
+
+    private final NodeTime time;
     private final Memory memory;
     private final CommandChecks checks;
     private final Eviction eviction;
     private boolean heapLow;
+    private long lastHeapFullMs = Long.MIN_VALUE;
 
-    MemoryCheck(Memory memory, CommandChecks checks, Eviction eviction) {
+    MemoryCheck(NodeTime time, Memory memory, CommandChecks checks, Eviction eviction) {
+        this.time = time;
         this.memory = memory;
         this.checks = checks;
         this.eviction = eviction;
@@ -28,6 +34,9 @@ final class MemoryCheck implements CommandCheck {
     void beforeRequests(int bytes) {
         eviction.evictIfNeeded();
         boolean low = !memory.canStore(bytes);
+        if (low && bytes <= Memory.SMALL_BYTES) {
+            lastHeapFullMs = time.monotonicMs();
+        }
         if (low != heapLow) {
             heapLow = low;
             checks.refresh();
@@ -37,6 +46,23 @@ final class MemoryCheck implements CommandCheck {
     /** Returns true if the heap was low at the last read. */
     boolean isHeapLow() {
         return heapLow;
+    }
+
+    /**
+     * Returns true if the heap has had no room for a small write within {@link #HOLD_MS}. It checks the heap itself,
+     * because a node that is not ready may get no requests. A check of a full heap can cause a garbage collection.
+     */
+    boolean isHeapFull() {
+        long nowMs = time.monotonicMs();
+        if (lastHeapFullMs <= nowMs - HOLD_MS / 2 && !memory.canStore(Memory.SMALL_BYTES)) {
+            lastHeapFullMs = nowMs;
+        }
+        return lastHeapFullMs > nowMs - HOLD_MS;
+    }
+
+    /** Returns true if {@code maxmemory} was exceeded within {@link #HOLD_MS}, and no key could be evicted. */
+    boolean isMaxMemoryReached() {
+        return eviction.wasFullSince(time.monotonicMs() - HOLD_MS);
     }
 
     /** Evicts keys before a script or transaction, because none is evicted while it runs. */

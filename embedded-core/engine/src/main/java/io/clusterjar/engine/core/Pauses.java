@@ -31,6 +31,7 @@ public final class Pauses {
     }
 
     private final long[] untilMs = new long[Purpose.values().length];
+    private final long[] sinceMs = new long[Purpose.values().length];
     private final Mode[] modes = {Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE};
 
     interface Listener {
@@ -67,6 +68,7 @@ public final class Pauses {
         int i = purpose.ordinal();
         boolean active = untilMs[i] > nowMs;
         modes[i] = active && modes[i] == Mode.ALL ? Mode.ALL : mode;
+        sinceMs[i] = active ? sinceMs[i] : nowMs;
         untilMs[i] = active ? Math.max(untilMs[i], until) : until;
         schedule();
     }
@@ -126,8 +128,13 @@ public final class Pauses {
         return !idle && untilMs[purpose.ordinal()] > time.monotonicMs();
     }
 
+    /** Returns the time for which the pause of a purpose has lasted, or -1 if it is not active. */
+    public long elapsedMs(Purpose purpose) {
+        return isActive(purpose) ? time.monotonicMs() - sinceMs[purpose.ordinal()] : -1;
+    }
+
     /** Returns true if an active pause applies to such a command. */
-    boolean blocks(boolean mayReplicate) {
+    public boolean blocks(boolean mayReplicate) {
         if (idle) {
             return false;
         }

@@ -24,7 +24,8 @@ public record NodeVitals(
         long usedMemoryBytes,
         int clients,
         Link link,
-        Storage storage) {
+        Storage storage,
+        WriteObstacles obstacles) {
     /** The value of a time or an age that is unknown. */
     public static final long UNKNOWN = -1;
 
@@ -84,6 +85,7 @@ public record NodeVitals(
                         parts.aof.lastRewriteFailed(),
                         parts.saving.lastFailed(),
                         parts.saving.rejectsWrites(),
-                        parts.saving.lastSaveSeconds()));
+                        parts.saving.lastSaveSeconds()),
+                WriteObstacles.of(parts));
     }
 }

@@ -60,6 +60,7 @@ public final class CertificateAuthority {
             certificate = signer.certificate(
                     name,
                     keys.getPublic(),
+                    Instant.now(),
                     extension("2.5.29.19", true, Der.sequence(Der.booleanTrue())), // basicConstraints: CA
                     extension("2.5.29.15", true, Der.bits(1, (byte) 0x06))); // keyUsage: keyCertSign, cRLSign
         } catch (GeneralSecurityException e) {
@@ -77,6 +78,11 @@ public final class CertificateAuthority {
      * @param hosts the subject alternative names; empty for a client
      */
     public Credentials issue(String subject, Collection<String> hosts) {
+        return issue(subject, hosts, Instant.now()); // clients validate against the real date, not the cluster clock
+    }
+
+    /** Like {@link #issue(String, Collection)}, at another time. The period is from a day before to 800 days after. */
+    public Credentials issue(String subject, Collection<String> hosts, Instant now) {
         try {
             KeyPair pair = generator.generateKeyPair();
             List<byte[]> extensions = new ArrayList<>();
@@ -89,7 +95,7 @@ public final class CertificateAuthority {
             }
             return new Credentials(
                     pair.getPrivate(),
-                    List.of(certificate(subject, pair.getPublic(), extensions.toArray(new byte[0][]))));
+                    List.of(certificate(subject, pair.getPublic(), now, extensions.toArray(new byte[0][]))));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Cannot generate certificates on this JVM: " + e, e);
         }
@@ -106,9 +112,8 @@ public final class CertificateAuthority {
         }
     }
 
-    private X509Certificate certificate(String subject, PublicKey key, byte[]... extensions)
+    private X509Certificate certificate(String subject, PublicKey key, Instant now, byte[]... extensions)
             throws GeneralSecurityException {
-        Instant now = Instant.now(); // clients validate against the real date, not the cluster clock
         byte[][] all = Arrays.copyOf(extensions, extensions.length + 2);
         all[extensions.length] = extension("2.5.29.14", false, Der.octets(keyId(key)));
         all[extensions.length + 1] =

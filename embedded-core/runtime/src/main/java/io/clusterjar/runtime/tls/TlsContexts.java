@@ -30,6 +30,7 @@ public final class TlsContexts {
     private final SSLContext serverContext;
     private final SSLContext clientContext;
     private final SSLParameters parameters;
+    private final LoadedCertificates certificates = new LoadedCertificates();
 
     /**
      * Reads the files.
@@ -41,21 +42,20 @@ public final class TlsContexts {
         TlsSettings.Outgoing separate = settings.separateOutgoing();
         try {
             if (separate != null && settings.server().certificate().isEmpty()) {
-                clientContext = forClient(separate);
+                clientContext = forClient(separate, certificates);
                 serverContext = Credentials.anonymousContext(List.of()); // fails every handshake
             } else {
                 check(settings);
                 List<X509Certificate> trusted = trusted(settings.caFile(), settings.caDirectory());
-                serverContext =
-                        Credentials.read(settings.server()).withIssuers(trusted).context(trusted);
+                certificates.addTrusted(trusted);
+                serverContext = load(settings.server(), true, trusted, certificates);
                 KeyFiles client = settings.client();
                 if (separate != null) {
-                    clientContext = forClient(separate);
+                    clientContext = forClient(separate, certificates);
                 } else if (client.certificate().isEmpty() || client.key().isEmpty()) {
                     clientContext = serverContext;
                 } else {
-                    clientContext =
-                            Credentials.read(client).withIssuers(trusted).context(trusted);
+                    clientContext = load(client, false, trusted, certificates);
                 }
             }
             modificationTimes = modificationTimes(settings);
@@ -75,14 +75,42 @@ public final class TlsContexts {
      * @throws IllegalArgumentException if a file is missing or invalid
      */
     public static SSLContext forClient(TlsSettings.Outgoing files) {
+        return forClient(files, new LoadedCertificates());
+    }
+
+    /**
+     * Reads the certificates of outgoing connections.
+     *
+     * @throws IllegalArgumentException if a file is missing or invalid
+     */
+    public static LoadedCertificates certificatesOf(TlsSettings.Outgoing files) {
+        LoadedCertificates loaded = new LoadedCertificates();
+        forClient(files, loaded);
+        return loaded;
+    }
+
+    private static SSLContext forClient(TlsSettings.Outgoing files, LoadedCertificates loaded) {
         try {
             List<X509Certificate> trusted = trusted(files.caFile(), files.caDirectory());
+            loaded.addTrusted(trusted);
             return files.client().certificate().isEmpty()
                     ? Credentials.anonymousContext(trusted)
-                    : Credentials.read(files.client()).withIssuers(trusted).context(trusted);
+                    : load(files.client(), false, trusted, loaded);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    private static SSLContext load(
+            KeyFiles files, boolean isServer, List<X509Certificate> trusted, LoadedCertificates loaded)
+            throws IOException, GeneralSecurityException {
+        Credentials credentials = Credentials.read(files).withIssuers(trusted);
+        loaded.addOwn(files.certificate(), isServer, credentials, trusted);
+        return credentials.context(trusted);
+    }
+
+    LoadedCertificates certificates() {
+        return certificates;
     }
 
     /** Returns true if the settings are equal and their files have not been modified since loading. */

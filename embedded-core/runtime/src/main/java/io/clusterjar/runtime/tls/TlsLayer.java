@@ -18,6 +18,10 @@ public final class TlsLayer {
         this.executor = executor;
     }
 
+    public LoadedCertificates certificates() {
+        return contexts.certificates();
+    }
+
     /** Wraps an accepted stream, and returns the handler for the underlying stream. */
     public StreamHandler accept(Stream stream, Net.StreamAcceptor acceptor) {
         TlsStream secured = new TlsStream(contexts.newServerEngine(), buffers, executor);

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Lends each command a {@link Session}, so that a blocked command delays no other. Thread-safe. */
@@ -24,6 +25,7 @@ public final class SessionPool implements AutoCloseable {
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final String machine;
+    private final Consumer<LinkageError> onUnusableClass;
     private final Launcher launcher;
     private final LocalNodes nodes;
     private final ClientHost host;
@@ -42,7 +44,13 @@ public final class SessionPool implements AutoCloseable {
 
     /** Creates the client of a machine. The first of its nodes must be running. */
     public SessionPool(String machine, List<Server> servers) {
+        this(machine, servers, error -> {});
+    }
+
+    /** Creates a client that passes each {@link LinkageError} to {@code onUnusableClass} before it throws it. */
+    public SessionPool(String machine, List<Server> servers, Consumer<LinkageError> onUnusableClass) {
         this.machine = machine;
+        this.onUnusableClass = onUnusableClass;
         launcher = servers.get(0).deployment().launcher();
         nodes = new LocalNodes(launcher.runtime(), servers);
         host = new ClientHost(launcher.runtime(), nodes.first().node());
@@ -63,6 +71,9 @@ public final class SessionPool implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterjarException(Session.name(command) + " was interrupted, and has changed nothing", e);
+        } catch (LinkageError e) {
+            onUnusableClass.accept(e);
+            throw e;
         }
     }
 

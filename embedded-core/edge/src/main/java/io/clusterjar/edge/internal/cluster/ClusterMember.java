@@ -4,6 +4,7 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
+import io.clusterjar.edge.internal.monitor.EdgeThread;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.engine.config.ConfigKey;
@@ -11,7 +12,6 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.internal.client.SocketConnection;
-import io.clusterjar.runtime.Uninterruptibly;
 import io.clusterjar.runtime.tls.TlsContexts;
 import java.io.IOException;
 import java.util.List;
@@ -31,7 +31,7 @@ public final class ClusterMember implements AutoCloseable {
     private final Supplier<NodeAccess> accesses;
     private final NodeAccess access;
     private final ClusterDriver driver;
-    private final Thread thread;
+    private final EdgeThread thread;
     private final CountDownLatch stop = new CountDownLatch(1);
     private volatile boolean handsOver = true;
 
@@ -47,8 +47,7 @@ public final class ClusterMember implements AutoCloseable {
         accesses = shared ? () -> new SiteAccess(machine.nodes().get(0)) : () -> new SocketAccess(this::options);
         access = accesses.get();
         driver = new ClusterDriver(settings, machine.nodes(), access, new ClusterReporter(monitor));
-        thread = new Thread(this::run, "clusterjar-" + machine.name() + "-cluster");
-        thread.setDaemon(true);
+        thread = monitor.newThread("clusterjar-" + machine.name() + "-cluster", this::run);
     }
 
     public void start() {
@@ -90,8 +89,8 @@ public final class ClusterMember implements AutoCloseable {
                 config.path(ConfigKey.TLS_CA_CERT_DIR));
     }
 
-    private void run() {
-        try (access) {
+    private void run() throws InterruptedException {
+        try (access) { // closes the connections, which a failure may have left in the middle of a reply
             long pauseMs = 0;
             while (!stop.await(pauseMs, TimeUnit.MILLISECONDS)) {
                 pauseMs = runRound();
@@ -99,15 +98,14 @@ public final class ClusterMember implements AutoCloseable {
             if (handsOver && !machine.deployment().isClosed()) {
                 handOver();
             }
-        } catch (InterruptedException e) {
-            monitor.setCondition(CONDITION, Impact.NOT_LIVE, "the thread that maintains the cluster was interrupted");
         }
     }
 
     private long runRound() throws InterruptedException {
         try {
             return driver.runRound();
-        } catch (RuntimeException | OutOfMemoryError e) { // the thread must outlive an invalid reply or a full heap
+        } catch (RuntimeException e) { // the thread must outlive an invalid reply
+            thread.onHandled(e);
             monitor.setCondition(CONDITION, Impact.DEGRADED, "cannot read the state of the cluster: " + e);
             return RETRY_MS;
         }
@@ -188,6 +186,6 @@ public final class ClusterMember implements AutoCloseable {
     @Override
     public void close() {
         stop.countDown();
-        Uninterruptibly.await(thread::join);
+        thread.join();
     }
 }

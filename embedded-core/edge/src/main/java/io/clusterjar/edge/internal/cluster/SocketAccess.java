@@ -34,7 +34,7 @@ final class SocketAccess implements NodeAccess {
             Reply reply = connection.receive();
             connections.put(node, connection);
             return reply;
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException | Error e) {
             connection.close();
             throw e;
         }

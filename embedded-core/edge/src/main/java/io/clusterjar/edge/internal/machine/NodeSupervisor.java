@@ -2,9 +2,9 @@ package io.clusterjar.edge.internal.machine;
 
 import io.clusterjar.NodeState;
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.monitor.EdgeThread;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.DeploymentListener;
-import io.clusterjar.runtime.Uninterruptibly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +27,17 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
 
     private final Machine machine;
     private final List<Supervised> nodes = new ArrayList<>();
-    private final Thread thread;
+    private final EdgeThread thread;
     private volatile boolean closed;
 
-    /** One node. Only the supervisor's thread uses the fields, except for the cause. */
+    /** One node. Only the supervisor's thread uses the fields, except for the volatile ones. */
     private static final class Supervised {
         final Server node;
         final Backoff backoff = new Backoff();
         volatile @Nullable String cause;
+        /** True once the current stop has been counted. The runtime repeats a report that ran out of memory. */
+        volatile boolean counted;
+
         long startedNs = System.nanoTime();
         boolean waiting;
         long dueNs;
@@ -50,8 +52,7 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
         for (Server node : machine.nodes()) {
             nodes.add(new Supervised(node));
         }
-        thread = new Thread(this::run, "clusterjar-" + machine.name() + "-supervisor");
-        thread.setDaemon(true);
+        thread = machine.monitor().newThread("clusterjar-" + machine.name() + "-supervisor", this::run);
     }
 
     static NodeSupervisor start(Machine machine) {
@@ -74,7 +75,7 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
     public void onChange(String name) {
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i).node.state() == NodeState.DOWN) {
-                LockSupport.unpark(thread);
+                thread.unpark();
             }
         }
     }
@@ -83,6 +84,10 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
     public void onFailure(String name, Throwable failure) {
         for (Supervised each : nodes) {
             if (each.node.name().equals(name)) {
+                if (!each.counted) {
+                    machine.monitor().liveness().onNodeStopped(name, failure, System.nanoTime());
+                    each.counted = true;
+                }
                 each.cause = describe(failure);
             }
         }
@@ -92,18 +97,14 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         while (!closed) {
             long sleepNs = Long.MAX_VALUE;
             for (int i = 0; i < nodes.size(); i++) {
-                try {
-                    sleepNs = Math.min(sleepNs, supervise(nodes.get(i)));
-                } catch (OutOfMemoryError e) { // the thread must outlive a full heap
-                    sleepNs = Math.min(sleepNs, Backoff.MAX_DELAY_NS);
-                }
+                sleepNs = Math.min(sleepNs, supervise(nodes.get(i)));
             }
             if (!closed) { // a restart may have consumed the wake-up of close()
-                LockSupport.parkNanos(sleepNs);
+                EdgeThread.park(sleepNs);
             }
         }
     }
@@ -133,8 +134,10 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
         try {
             probeDisk(machine.settings().directory().resolve(each.node.name()));
             each.cause = null;
+            each.counted = false;
             each.node.restart();
         } catch (IOException | RuntimeException | Error e) {
+            machine.monitor().liveness().checkLinkage(each.node.name(), e);
             String cause = describe(e);
             each.cause = cause;
             if (!closed && !cause.equals(previous)) {
@@ -166,7 +169,7 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        LockSupport.unpark(thread);
-        Uninterruptibly.await(thread::join);
+        thread.unpark();
+        thread.join();
     }
 }

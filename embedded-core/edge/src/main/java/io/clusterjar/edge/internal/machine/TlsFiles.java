@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.machine;
 
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.internal.client.SocketConnection;
+import io.clusterjar.runtime.tls.LoadedCertificates;
 import io.clusterjar.runtime.tls.TlsContexts;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -16,6 +17,15 @@ public record TlsFiles(@Nullable Path certificate, @Nullable Path key, Path ca) 
      */
     public SocketConnection.Tls forClient() {
         return new SocketConnection.Tls(TlsContexts.forClient(outgoing()), false);
+    }
+
+    /**
+     * Reads the certificates.
+     *
+     * @throws IllegalArgumentException if a file is missing or invalid
+     */
+    public LoadedCertificates certificates() {
+        return TlsContexts.certificatesOf(outgoing());
     }
 
     TlsSettings.Outgoing outgoing() {

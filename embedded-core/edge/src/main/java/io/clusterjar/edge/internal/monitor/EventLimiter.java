@@ -51,7 +51,7 @@ final class EventLimiter {
             case LINK_UP, LINK_DOWN -> EdgeEvent.Type.LINK_UP;
             case DISK_FAILED, DISK_LOW, DISK_OK -> EdgeEvent.Type.DISK_OK;
             case CLUSTER_UP, CLUSTER_DOWN -> EdgeEvent.Type.CLUSTER_UP;
-            case FILES_DAMAGED, CLUSTER_CHANGED, OUTBOX, BACKUP, CLOCK_STEPPED -> type;
+            case FILES_DAMAGED, CLUSTER_CHANGED, OUTBOX, BACKUP, CLOCK_STEPPED, HEALTH_CHANGED -> type;
         };
     }
 
@@ -80,10 +80,11 @@ final class EventLimiter {
                 return;
             }
             String note = suppressed == 0 ? "" : " (similar events suppressed: " + suppressed + ")";
+            EdgeEvent delivered = new EdgeEvent(
+                    event.time(), event.machine(), event.node(), event.type(), event.level(), event.message() + note);
             latest = null;
             suppressed = 0;
-            output.accept(new EdgeEvent(
-                    event.time(), event.machine(), event.node(), event.type(), event.level(), event.message() + note));
+            output.accept(delivered);
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.engine.util.Fifo;
+import io.clusterjar.engine.util.SafeLog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,24 +21,30 @@ final class EventQueue {
     private final String machine;
     private final Consumer<EdgeEvent> listener;
     private final Logger log;
-    private final Thread thread;
+    private final boolean isLog;
+    private final EdgeThread thread;
 
     // Guarded by this.
-    private final Queue<EdgeEvent> events = new ArrayDeque<>();
-    private boolean started;
+    private final Fifo<EdgeEvent> events = new Fifo<>();
     private boolean closed;
     private long dropped;
 
     // Owned by the thread.
+    private @Nullable EdgeEvent current;
     private long failures;
     private long nextWarningNs = System.nanoTime();
 
-    EventQueue(String machine, String threadName, Consumer<EdgeEvent> listener, Logger log) {
+    /**
+     * Creates a queue.
+     *
+     * @param isLog true for the log, which receives an event again if it ran out of memory. A listener never does.
+     */
+    EventQueue(String machine, Liveness liveness, Consumer<EdgeEvent> listener, Logger log, boolean isLog) {
         this.machine = machine;
         this.listener = listener;
         this.log = log;
-        thread = new Thread(this::deliverAll, threadName);
-        thread.setDaemon(true);
+        this.isLog = isLog;
+        thread = liveness.newThread(isLog ? "clusterjar-edge-log" : "clusterjar-edge-listener", this::deliverAll);
     }
 
     /** Queues an event without blocking. */
@@ -52,21 +58,26 @@ final class EventQueue {
         }
         events.add(event);
         notifyAll();
-        if (!started) {
-            started = true;
-            thread.start();
-        }
+        thread.start();
     }
 
     private void deliverAll() {
-        for (EdgeEvent event = take(); event != null; event = take()) {
+        for (EdgeEvent event = current != null ? current : take(); event != null; event = take()) {
+            current = isLog ? event : null;
             Throwable failure = null;
             try {
                 listener.accept(event);
             } catch (Throwable e) { // includes assertion errors, and checked exceptions of other JVM languages
+                if (isLog) { // the classes of a listener are the application's concern
+                    thread.onHandled(e);
+                    if (e instanceof OutOfMemoryError) {
+                        throw e;
+                    }
+                }
                 failure = e;
                 failures++;
             }
+            current = null;
             warnIfDue(failure);
         }
     }
@@ -93,7 +104,8 @@ final class EventQueue {
             log.log(Level.WARNING, machine + ": dropped " + lost + " events, because a listener is too slow");
         }
         if (failure != null) {
-            log.log(Level.WARNING, machine + ": a listener threw an exception (" + failures + " so far)", failure);
+            SafeLog.log(
+                    log, Level.WARNING, machine + ": a listener threw an exception (" + failures + " so far)", failure);
         }
         if (lost > 0 || failure != null) {
             nextWarningNs = nowNs + WARNING_INTERVAL_NS;
@@ -112,13 +124,13 @@ final class EventQueue {
             closed = true;
             notifyAll();
         }
-        if (!Threads.join(thread, timeout)) {
+        if (!thread.join(timeout)) {
             synchronized (this) {
                 events.clear();
             }
             thread.interrupt();
-            if (!Threads.join(thread, timeout)) {
-                log.log(Level.WARNING, machine + ": a listener is still running on thread " + thread.getName());
+            if (!thread.join(timeout)) {
+                log.log(Level.WARNING, machine + ": a listener is still running on thread " + thread.name());
             }
         }
     }

@@ -6,32 +6,29 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The health that follows from a list of problems. */
-record HealthReport(List<Problem> problems, Optional<Duration> replicatedDataAge) implements EdgeHealth {
-    HealthReport {
-        problems = problems.stream()
+/** The health that follows from a list of problems. Its methods allocate nothing, so they work with a full heap. */
+record HealthReport(
+        boolean isLive, boolean isReady, List<String> reasons, Optional<Duration> replicatedDataAge, String text)
+        implements EdgeHealth {
+
+    static HealthReport of(List<Problem> problems, Optional<Duration> replicatedDataAge) {
+        boolean live = problems.stream().noneMatch(problem -> problem.impact() == Impact.NOT_LIVE);
+        boolean ready = problems.stream().allMatch(problem -> problem.impact() == Impact.DEGRADED);
+        List<String> reasons = problems.stream()
                 .sorted(Comparator.comparing(Problem::impact).reversed())
+                .map(Problem::text)
                 .toList();
+        String state = ready ? "ready" : live ? "not ready" : "not live";
+        String text = reasons.isEmpty() ? state : state + ": " + String.join("; ", reasons);
+        return new HealthReport(live, ready, reasons, replicatedDataAge, text);
     }
 
-    @Override
-    public boolean isLive() {
-        return problems.stream().noneMatch(problem -> problem.impact() == Impact.NOT_LIVE);
-    }
-
-    @Override
-    public boolean isReady() {
-        return problems.stream().allMatch(problem -> problem.impact() == Impact.DEGRADED);
-    }
-
-    @Override
-    public List<String> reasons() {
-        return problems.stream().map(Problem::text).toList();
+    static HealthReport of(Impact impact, String reason) {
+        return of(List.of(new Problem(impact, reason)), Optional.empty());
     }
 
     @Override
     public String toString() {
-        String state = isReady() ? "ready" : isLive() ? "not ready" : "not live";
-        return problems.isEmpty() ? state : state + ": " + String.join("; ", reasons());
+        return text;
     }
 }

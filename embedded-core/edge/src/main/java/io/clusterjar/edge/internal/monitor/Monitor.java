@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.EdgeHealth;
+import io.clusterjar.engine.util.Causes;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import java.lang.System.Logger;
@@ -24,12 +25,25 @@ import org.jspecify.annotations.Nullable;
  * The events, health and meters of one machine. Subsystems publish to it.
  *
  * <p>Thread-safe. Only {@link #watch} and {@link #close} block, so the other methods can be called on an event loop.
+ * Without a log and listeners, a monitor of nodes in virtual time starts no thread and does not depend on real time.
  */
 public final class Monitor implements AutoCloseable {
     /** The time that {@link #close} gives each listener to process its remaining events. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final String NO_MEMORY = "the Java heap is exhausted";
+    private static final String HEALTH_CHECK = "the health check";
+
+    // Allocated in advance, for when nothing can be allocated.
+    private final EdgeHealth noMemoryReport = HealthReport.of(Impact.NOT_READY, NO_MEMORY);
+    private final EdgeHealth noMemoryNotLiveReport =
+            HealthReport.of(Impact.NOT_LIVE, NO_MEMORY + ", and the machine does not recover by itself");
+    private final EdgeHealth unusableClassReport =
+            HealthReport.of(Impact.NOT_LIVE, HEALTH_CHECK + " cannot use a class until the process restarts");
+    private final EdgeHealth closedReport;
+
     private final String machine;
+    private final Liveness liveness = new Liveness();
     private final List<EventQueue> queues = new ArrayList<>();
     /** Guarded by itself. */
     private final EventLimiter limiter = new EventLimiter(event -> queues.forEach(queue -> queue.add(event)));
@@ -52,13 +66,14 @@ public final class Monitor implements AutoCloseable {
      */
     public Monitor(String machine, List<Consumer<EdgeEvent>> listeners, boolean logsEvents) {
         this.machine = machine;
+        closedReport = HealthReport.of(Impact.NOT_LIVE, machine + " is closed");
         Logger log = System.getLogger("io.clusterjar.edge");
         if (logsEvents) {
             Consumer<EdgeEvent> logger = event -> log.log(event.level(), event.toString());
-            queues.add(new EventQueue(machine, "clusterjar-edge-log", logger, log));
+            queues.add(new EventQueue(machine, liveness, logger, log, true));
         }
         for (Consumer<EdgeEvent> listener : listeners) {
-            queues.add(new EventQueue(machine, "clusterjar-edge-listener", listener, log));
+            queues.add(new EventQueue(machine, liveness, listener, log, false));
         }
     }
 
@@ -72,7 +87,20 @@ public final class Monitor implements AutoCloseable {
         NodeWatcher started = new NodeWatcher(this, deployment, nodes);
         watcher = started.start();
         meters.addAll(started.meters());
+        collectHealth(); // the first execution loads classes and links code, which fails when the heap is full
+        Causes.prepareToCatch(RuntimeException.class, Error.class);
+        healthAfter(new OutOfMemoryError("warm-up"));
         return started::close;
+    }
+
+    /** Creates a thread whose death makes the machine not live. Every thread of a machine is created here. */
+    public EdgeThread newThread(String name, EdgeThread.Body body) {
+        return liveness.newThread(name, body);
+    }
+
+    /** Returns the failures that make the machine not live. */
+    public Liveness liveness() {
+        return liveness;
     }
 
     // ---- events
@@ -88,6 +116,9 @@ public final class Monitor implements AutoCloseable {
     }
 
     private void publish(EdgeEvent.Type type, Level level, @Nullable String node, String message) {
+        if (queues.isEmpty()) {
+            return;
+        }
         EdgeEvent event = new EdgeEvent(Instant.now(), machine, Optional.ofNullable(node), type, level, message);
         synchronized (limiter) {
             limiter.offer(event, System.nanoTime());
@@ -113,18 +144,43 @@ public final class Monitor implements AutoCloseable {
         conditions.remove(key);
     }
 
-    /** Returns the current health, without waiting for a node. */
+    /** Returns the current health, without waiting for a node. It does not throw when the heap is exhausted. */
     public EdgeHealth health() {
         if (closed) {
-            return new HealthReport(List.of(new Problem(Impact.NOT_LIVE, machine + " is closed")), Optional.empty());
+            return closedReport;
         }
-        List<Problem> problems = new ArrayList<>(conditions.values());
+        try {
+            return collectHealth();
+        } catch (RuntimeException | Error e) {
+            EdgeHealth fallback = healthAfter(e);
+            if (fallback == null) {
+                throw e;
+            }
+            return fallback;
+        }
+    }
+
+    private EdgeHealth collectHealth() {
+        List<Problem> problems = liveness.problems(System.nanoTime());
+        problems.addAll(conditions.values());
         NodeWatcher nodes = watcher;
         if (nodes == null) {
-            return new HealthReport(problems, Optional.empty());
+            return HealthReport.of(problems, Optional.empty());
         }
         problems.addAll(nodes.problems());
-        return new HealthReport(problems, nodes.replicatedDataAge());
+        return HealthReport.of(problems, nodes.replicatedDataAge());
+    }
+
+    /** Returns the health after its collection has failed, or null for a bug. Allocates nothing after the first call. */
+    private @Nullable EdgeHealth healthAfter(Throwable failure) {
+        if (liveness.checkLinkage(HEALTH_CHECK, failure)) {
+            return unusableClassReport;
+        } else if (!Causes.isOutOfMemory(failure)) {
+            return null;
+        }
+        NodeWatcher nodes = watcher;
+        boolean live = liveness.isLive(System.nanoTime()) && (nodes == null || nodes.isLive());
+        return live ? noMemoryReport : noMemoryNotLiveReport;
     }
 
     // ---- meters

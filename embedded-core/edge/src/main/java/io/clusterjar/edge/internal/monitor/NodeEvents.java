@@ -16,6 +16,7 @@ final class NodeEvents {
 
     private final Monitor monitor;
     private final String node;
+    private final ProblemEvents obstacles;
 
     // The state that the events so far have described.
     private boolean started;
@@ -31,6 +32,7 @@ final class NodeEvents {
     NodeEvents(Monitor monitor, String node) {
         this.monitor = monitor;
         this.node = node;
+        obstacles = new ProblemEvents(monitor, node);
     }
 
     void update(NodeSample sample) {
@@ -54,6 +56,7 @@ final class NodeEvents {
             updateLink(sample, vitals.link().failure());
         }
         updateDiskError(state.diskError().orElse(null));
+        obstacles.update(ObstacleProblems.of(state));
         if (state.clustered()) {
             updateCluster(state.status().clusterOk());
         }

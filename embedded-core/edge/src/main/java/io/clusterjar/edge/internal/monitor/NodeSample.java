@@ -86,6 +86,9 @@ record NodeSample(
         warnings.stream()
                 .filter(warning -> !warning.equals(outage))
                 .forEach(warning -> problems.add(new Problem(Impact.DEGRADED, name + ": " + warning)));
+        for (Problem obstacle : ObstacleProblems.of(state)) {
+            problems.add(new Problem(obstacle.impact(), name + ": " + obstacle.text()));
+        }
         return problems;
     }
 }

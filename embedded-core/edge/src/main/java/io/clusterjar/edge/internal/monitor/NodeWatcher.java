@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.monitor;
 import io.clusterjar.NodeState;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.util.Causes;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.NodeGauge;
 import io.clusterjar.internal.deployment.OperationalState;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +30,23 @@ final class NodeWatcher implements DeploymentListener {
     private static final Duration SAMPLE_PERIOD = Duration.ofMillis(250);
     private static final Duration FILE_PERIOD = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+    private static final String SAMPLER = "the sampling of health";
 
     private final Monitor monitor;
     private final Deployment deployment;
     private final NodeRuntime runtime;
     private final List<WatchedNode> nodes;
     private final ClockSteps clockSteps;
-    private final Thread fileThread = new Thread(this::syncFilesUntilClosed, "clusterjar-edge-monitor");
+    private final EdgeThread fileThread;
+    private final Runnable timer = this::onTimer;
+    private final Runnable tick = this::scheduleAndSample;
+    /** Used at safepoints. */
+    private final ProblemEvents machineEvents;
 
     private volatile long sampledRealNs;
     private volatile long sampledHeartbeatNs;
+    private volatile boolean scheduled;
+    private volatile boolean timerLost;
     private volatile boolean closed;
 
     NodeWatcher(Monitor monitor, Deployment deployment, List<Server> servers) {
@@ -48,54 +55,80 @@ final class NodeWatcher implements DeploymentListener {
         runtime = deployment.launcher().runtime();
         nodes = servers.stream().map(server -> new WatchedNode(server, monitor)).toList();
         clockSteps = new ClockSteps(monitor, runtime.time(), servers);
+        machineEvents = new ProblemEvents(monitor, null);
+        fileThread = monitor.newThread("clusterjar-edge-monitor", this::syncFilesUntilClosed);
     }
 
     /** Takes the first samples and starts the timer. */
     NodeWatcher start() {
+        Causes.prepareToCatch(RuntimeException.class, Error.class);
+        isSurvivable(new OutOfMemoryError("warm-up")); // the first execution allocates, to link the code
         deployment.atSafepoint(() -> {
-            nodes.forEach(WatchedNode::sample);
-            clockSteps.sample();
+            scheduleAndSample();
             deployment.launcher().lifecycle().addListener(this);
-            scheduleSample();
         });
-        if (nodes.stream().anyMatch(WatchedNode::hasFiles)) {
-            fileThread.setDaemon(true);
+        if (runtime.followsRealTime() && nodes.stream().anyMatch(WatchedNode::hasFiles)) {
             fileThread.start();
         }
         return this;
     }
 
-    private void scheduleSample() {
-        sampledRealNs = System.nanoTime();
-        sampledHeartbeatNs = runtime.time().heartbeatNs();
-        runtime.afterHeartbeat(SAMPLE_PERIOD, () -> runtime.ifOpen(this::onTimer));
-    }
-
+    /** Never fails for lack of memory or of a class, because a failed timer would stop the nodes. */
     private void onTimer() {
         if (closed) {
             return;
         }
-        scheduleSample();
+        scheduled = false;
         try {
-            nodes.forEach(WatchedNode::sample);
-            clockSteps.sample();
-            monitor.deliverDueEvents();
-        } catch (OutOfMemoryError e) {
-            return; // the next sample publishes the same changes
+            runtime.ifOpen(tick);
+        } catch (RuntimeException | Error e) {
+            timerLost = !scheduled;
+            if (!isSurvivable(e)) {
+                throw e;
+            }
         }
     }
 
-    private void syncFilesUntilClosed() {
+    private boolean isSurvivable(Throwable failure) {
+        return monitor.liveness().checkLinkage(SAMPLER, failure) || Causes.isOutOfMemory(failure);
+    }
+
+    /** Runs at a safepoint. If it fails, the next sample publishes the same changes. */
+    private void scheduleAndSample() {
+        runtime.afterHeartbeat(SAMPLE_PERIOD, timer);
+        scheduled = true;
+        timerLost = false;
+        nodes.forEach(WatchedNode::sample);
+        clockSteps.sample();
+        sampledRealNs = System.nanoTime();
+        sampledHeartbeatNs = runtime.time().heartbeatNs();
+        List<Problem> problems = monitor.liveness().problems(System.nanoTime());
+        problems.addAll(certificateProblems());
+        machineEvents.update(problems);
+        monitor.deliverDueEvents();
+    }
+
+    /** Starts the timer again if there was no memory to schedule it. */
+    private void restartLostTimer() {
+        if (timerLost && !closed) {
+            runtime.ifOpen(() -> {
+                if (timerLost) {
+                    scheduleAndSample();
+                }
+            });
+        }
+    }
+
+    private void syncFilesUntilClosed() throws InterruptedException {
         boolean last;
         do {
-            LockSupport.parkNanos(FILE_PERIOD.toNanos());
+            if (!closed) {
+                EdgeThread.park(FILE_PERIOD.toNanos());
+            }
+            restartLostTimer();
             last = closed;
-            try {
-                for (WatchedNode node : nodes) {
-                    node.syncFiles(last);
-                }
-            } catch (OutOfMemoryError e) {
-                continue; // the next round repeats the work
+            for (WatchedNode node : nodes) {
+                node.syncFiles(last);
             }
         } while (!last);
     }
@@ -131,20 +164,42 @@ final class NodeWatcher implements DeploymentListener {
 
     List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
-        boolean mayBeLoading = false;
         for (WatchedNode node : nodes) {
-            NodeSample sample = node.latest();
-            problems.addAll(sample.problems());
-            mayBeLoading |= sample.state().loading() || sample.state().state() == NodeState.DOWN;
+            problems.addAll(node.latest().problems());
         }
-        if (closed) {
-            return problems;
-        }
-        // A test can stop or accelerate the deployment's clock, so both clocks must have advanced.
-        long stalledNs =
-                Math.min(System.nanoTime() - sampledRealNs, runtime.time().heartbeatNs() - sampledHeartbeatNs);
-        stallProblem(Duration.ofNanos(stalledNs), mayBeLoading).ifPresent(problems::add);
+        problems.addAll(certificateProblems());
+        stallProblem(Duration.ofNanos(stalledNs()), mayBeLoading()).ifPresent(problems::add);
         return problems;
+    }
+
+    /** Returns false if {@link #problems} has one with {@link Impact#NOT_LIVE}. Allocates nothing. */
+    boolean isLive() {
+        return mayBeLoading() || stalledNs() < NOT_LIVE_AFTER.toNanos();
+    }
+
+    /** Names each certificate once, although the nodes share their files. */
+    private List<Problem> certificateProblems() {
+        return nodes.stream()
+                .flatMap(node -> node.certificateProblems().stream())
+                .distinct()
+                .toList();
+    }
+
+    private boolean mayBeLoading() {
+        for (int i = 0; i < nodes.size(); i++) {
+            OperationalState state = nodes.get(i).latest().state();
+            if (state.loading() || state.state() == NodeState.DOWN) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the age of the samples. A test can stop or accelerate the deployment's clock, so both must advance. */
+    private long stalledNs() {
+        return closed
+                ? 0
+                : Math.min(System.nanoTime() - sampledRealNs, runtime.time().heartbeatNs() - sampledHeartbeatNs);
     }
 
     static Optional<Problem> stallProblem(Duration stalled, boolean mayBeLoading) {
@@ -184,8 +239,8 @@ final class NodeWatcher implements DeploymentListener {
     void close() {
         runtime.ifOpen(() -> nodes.forEach(WatchedNode::sample));
         closed = true;
-        LockSupport.unpark(fileThread);
-        if (!Threads.join(fileThread, CLOSE_TIMEOUT)) {
+        fileThread.unpark();
+        if (!fileThread.join(CLOSE_TIMEOUT)) {
             monitor.warn(
                     EdgeEvent.Type.DISK_FAILED,
                     null,

@@ -6,8 +6,11 @@ import io.clusterjar.internal.deployment.DiskSpace;
 import io.clusterjar.internal.deployment.OperationalState;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.ClusterTime;
+import io.clusterjar.runtime.tls.LoadedCertificates;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ final class WatchedNode {
     private volatile @Nullable NodeSample latest;
     private volatile @Nullable DiskSpace diskSpace;
     private volatile @Nullable SyncRecord lastSync;
+    private volatile List<Problem> certificateProblems = List.of();
 
     // Guarded by this.
     private @Nullable String stopCause;
@@ -73,6 +77,11 @@ final class WatchedNode {
         return Objects.requireNonNull(latest, "not sampled yet");
     }
 
+    /** Returns the problems of the certificates that the node used at its latest sample. */
+    List<Problem> certificateProblems() {
+        return certificateProblems;
+    }
+
     /** Returns the latest state, with the current age of its replicated data. */
     OperationalState state() {
         return latest().stateAt(monotonicMs());
@@ -98,6 +107,9 @@ final class WatchedNode {
         if (state.isRunning() && !state.loading()) {
             stopCause = null;
         }
+        if (state.isRunning()) {
+            checkCertificates();
+        }
         NodeSample previous = latest;
         DiskSpace space = diskSpace;
         NodeSample sample = new NodeSample(
@@ -109,6 +121,14 @@ final class WatchedNode {
                 NodeSample.isLow(space, previous != null && previous.diskLow()));
         latest = sample; // first, so that a listener sees the health that belongs to its event
         events.update(sample);
+    }
+
+    /** Uses the system clock, as TLS does. A node in virtual time has no certificates. */
+    private void checkCertificates() {
+        LoadedCertificates loaded = server.managedNode().host().certificates();
+        certificateProblems = loaded == null
+                ? List.of()
+                : CertificateProblems.ofNode(loaded, server.deployment().usesTls(), Instant.now());
     }
 
     /** Returns the age of the replicated data, which the node itself forgets when it restarts. */

@@ -2,9 +2,9 @@ package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.monitor.EdgeThread;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
-import io.clusterjar.runtime.Uninterruptibly;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +26,12 @@ final class Forwarder implements AutoCloseable {
 
     private final EventQueue queue;
     private final CentralStream central;
+    private final CertificateCheck certificates;
     private final Monitor monitor;
     private final String target;
     private final long pollMs;
     private final Runnable onDelivery;
-    private final Thread thread;
+    private final EdgeThread thread;
     private final Semaphore work = new Semaphore(0);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicLong lost = new AtomicLong();
@@ -48,9 +49,9 @@ final class Forwarder implements AutoCloseable {
         this.pollMs = pollMs;
         this.onDelivery = onDelivery;
         central = new CentralStream(settings);
+        certificates = new CertificateCheck(settings.central().tls(), monitor, System.nanoTime());
         target = settings.stream() + " on " + settings.central();
-        thread = new Thread(this::run, "clusterjar-outbox");
-        thread.setDaemon(true);
+        thread = monitor.newThread("clusterjar-outbox", this::run);
     }
 
     void start() {
@@ -67,23 +68,23 @@ final class Forwarder implements AutoCloseable {
         return lost.get();
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         try {
             while (closed.getCount() > 0) {
                 try {
                     step();
                 } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                    thread.onHandled(e);
                     backOff(e);
                 }
             }
-        } catch (InterruptedException e) {
-            monitor.setCondition(CONDITION, Impact.NOT_LIVE, "The outbox thread was interrupted and delivers nothing");
         } finally {
             central.disconnect();
         }
     }
 
     private void step() throws IOException, InterruptedException {
+        certificates.runIfDue(System.nanoTime());
         Optional<Batch> batch = queue.nextBatch();
         if (batch.isPresent()) {
             deliver(batch.get());
@@ -91,10 +92,10 @@ final class Forwarder implements AutoCloseable {
             onDelivery.run();
         }
         backoffMs = MIN_BACKOFF_MS;
+        monitor.clearCondition(CONDITION);
         if (!failure.isEmpty()) {
-            failure = "";
-            monitor.clearCondition(CONDITION);
             monitor.info(EdgeEvent.Type.OUTBOX, null, "The outbox delivers to " + target + " again");
+            failure = "";
         }
         if (batch.isEmpty()
                 && !work.tryAcquire(pollMs, TimeUnit.MILLISECONDS)
@@ -183,8 +184,8 @@ final class Forwarder implements AutoCloseable {
         // Network errors vary during one outage, so they count as one failure.
         String kind = isLocal ? "storage" : cause instanceof CentralStream.RejectedException ? reason : "network";
         if (!kind.equals(failure)) {
-            failure = kind;
             monitor.warn(EdgeEvent.Type.OUTBOX, null, message + ". It keeps " + queue.size() + " events and retries");
+            failure = kind;
         }
         long delayMs = ThreadLocalRandom.current().nextLong(backoffMs / 2, backoffMs + 1);
         backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
@@ -211,6 +212,6 @@ final class Forwarder implements AutoCloseable {
         closed.countDown();
         work.release();
         central.abort();
-        Uninterruptibly.await(thread::join);
+        thread.join();
     }
 }

@@ -66,6 +66,7 @@ public final class OutboxService implements AutoCloseable {
                 List.of());
         Machine storage = machine.closeLater(MachineLauncher.start(own));
         storage.removeShutdownHook(); // the machine closes it, after the forwarder
+        machine.monitor().liveness().include(storage.monitor().liveness());
         return machine.closeLater(
                 new OutboxService(storage.nodeHandles().get(0), settings, machine.monitor(), PRIVATE_POLL_MS));
     }
@@ -95,6 +96,9 @@ public final class OutboxService implements AutoCloseable {
             clearFull();
         } catch (OutboxFullException e) {
             reportFull(e);
+            throw e;
+        } catch (LinkageError e) {
+            monitor.liveness().checkLinkage("the outbox", e);
             throw e;
         } finally {
             forwarder.wake(); // after a failure, it reports the state of the storage

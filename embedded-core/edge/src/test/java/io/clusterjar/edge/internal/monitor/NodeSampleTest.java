@@ -32,7 +32,8 @@ class NodeSampleTest {
                 low = NodeSample.isLow(space, low);
                 NodeSample sample = new NodeSample("node-1", "", 0, state.with(state.dataAgeMs(), space), null, low);
                 events.update(sample);
-                problems.add(new HealthReport(sample.problems(), Optional.empty()).toString());
+                problems.add(
+                        HealthReport.of(sample.problems(), Optional.empty()).toString());
             }
         }
         assertThat(problems)

@@ -58,6 +58,8 @@ final class AofWriter implements ConfigListener {
     private boolean everySecond;
     /** True while an fsync of the open file is in progress. */
     private boolean syncing;
+
+    private long closingSinceMs;
     /** Runs when that fsync succeeds. */
     private @Nullable Runnable whenSynced;
     /** The number of earlier files whose fsync is still in progress. */
@@ -223,6 +225,7 @@ final class AofWriter implements ConfigListener {
 
     private void closeLater(Disk.Appender before) {
         int startGeneration = generation;
+        closingSinceMs = closing == 0 ? nowMs() : closingSinceMs;
         closing++;
         retired.add(before);
         if (always) {
@@ -664,6 +667,11 @@ final class AofWriter implements ConfigListener {
 
     int pendingSyncs() {
         return closing + (syncing ? 1 : 0);
+    }
+
+    /** Returns the time for which the oldest background fsync has been running, or 0. */
+    long pendingSyncMs() {
+        return Math.max(syncing ? nowMs() - syncedMs : 0, closing > 0 ? nowMs() - closingSinceMs : 0);
     }
 
     long delayedSyncs() {

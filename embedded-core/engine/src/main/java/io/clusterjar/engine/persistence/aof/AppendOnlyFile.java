@@ -715,6 +715,11 @@ public final class AppendOnlyFile
         return state == State.OFF ? null : writer.errors().current();
     }
 
+    /** Returns the time for which the oldest background fsync has been running, or 0. */
+    public long pendingSyncMs() {
+        return writer.pendingSyncMs();
+    }
+
     /** Returns true if the AOF is on and its last rewrite failed. */
     public boolean lastRewriteFailed() {
         return state != State.OFF && lastFailed;

@@ -1,0 +1,54 @@
+package io.clusterjar.edge.internal.monitor;
+
+import io.clusterjar.engine.node.NodeVitals;
+import io.clusterjar.engine.node.WriteObstacles;
+import io.clusterjar.internal.deployment.OperationalState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Derives health problems from the {@link WriteObstacles} of a node. A text is constant while its problem lasts. */
+final class ObstacleProblems {
+    /** A shorter pause is a normal part of a failover or a migration, and only delays the writes. */
+    static final long LONG_PAUSE_MS = 1000;
+
+    /** The time after which a pause or an fsync counts as an outage, as a blocked event loop does. */
+    static final long STALL_MS = NodeWatcher.NOT_READY_AFTER.toMillis();
+
+    private ObstacleProblems() {}
+
+    /** Returns the problems, without the name of the node. */
+    static List<Problem> of(OperationalState state) {
+        NodeVitals vitals = state.vitals();
+        return vitals == null ? List.of() : of(vitals.obstacles(), state.isMaster(), state.clustered());
+    }
+
+    static List<Problem> of(WriteObstacles obstacles, boolean master, boolean clustered) {
+        List<Problem> problems = new ArrayList<>();
+        if (obstacles.heapFull()) {
+            problems.add(problem(master, "the Java heap has no room for more data. Delete keys, or raise -Xmx"));
+        }
+        if (obstacles.maxMemoryReached()) {
+            problems.add(problem(master, "has reached maxmemory, and maxmemory-policy allows no eviction"));
+        }
+        if (obstacles.maxClientsReached()) {
+            problems.add(problem(false, "has reached maxclients, and rejects new connections"));
+        }
+        WriteObstacles.Pause pause = obstacles.pause();
+        if (pause != null && pause.elapsedMs() >= LONG_PAUSE_MS) {
+            boolean affectsClients = master || (pause.blocksReads() && !clustered);
+            problems.add(problem(
+                    affectsClients && pause.elapsedMs() >= STALL_MS,
+                    (pause.blocksReads() ? "all commands" : "writes") + " are paused by " + pause.cause()));
+        }
+        if (obstacles.fsyncMs() >= STALL_MS) {
+            problems.add(problem(
+                    master && obstacles.repliesAwaitFsync(),
+                    "an fsync of the AOF has been running for more than " + STALL_MS / 1000 + "s"));
+        }
+        return problems;
+    }
+
+    private static Problem problem(boolean isOutage, String text) {
+        return new Problem(isOutage ? Impact.NOT_READY : Impact.DEGRADED, text);
+    }
+}

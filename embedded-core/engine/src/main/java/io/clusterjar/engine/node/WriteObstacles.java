@@ -1,0 +1,76 @@
+package io.clusterjar.engine.node;
+
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.Pauses;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The limits and waits that keep an edge node from accepting writes. With the rest of {@link NodeVitals} and {@link
+ * NodeStatus}, it covers each {@link io.clusterjar.engine.core.CommandCheck.Stage} that does not depend on the client.
+ *
+ * @param heapFull true if the JVM's heap has no room for more data
+ * @param maxMemoryReached true if {@code maxmemory} is exceeded and no key can be evicted
+ * @param maxClientsReached true if new connections are rejected
+ * @param pause the longest active pause, or null
+ * @param fsyncMs the time for which an fsync of the AOF has been running, or 0
+ * @param repliesAwaitFsync true with {@code appendfsync always}
+ */
+public record WriteObstacles(
+        boolean heapFull,
+        boolean maxMemoryReached,
+        boolean maxClientsReached,
+        @Nullable Pause pause,
+        long fsyncMs,
+        boolean repliesAwaitFsync) {
+    public static final WriteObstacles NONE = new WriteObstacles(false, false, false, null, 0, false);
+
+    /**
+     * A pause of the clients.
+     *
+     * @param cause a noun phrase, such as {@code a failover}
+     */
+    public record Pause(String cause, boolean blocksReads, long elapsedMs) {}
+
+    /** Returns {@link #NONE} for the node of a test deployment, because monitoring must not affect its heap. */
+    static WriteObstacles of(NodeParts parts) {
+        if (!parts.config.protectsData()) {
+            return NONE;
+        }
+        Engine engine = parts.engine;
+        return new WriteObstacles(
+                engine.isHeapFull(),
+                engine.isMaxMemoryReached(),
+                engine.acceptor().isFull(),
+                longestPause(engine.execution().pauses()),
+                parts.aof.pendingSyncMs(),
+                parts.config.text(ConfigKey.APPENDFSYNC).equals("always"));
+    }
+
+    private static @Nullable Pause longestPause(Pauses pauses) {
+        Pause longest = null;
+        for (Pauses.Purpose purpose : Pauses.Purpose.values()) {
+            String cause = describe(purpose);
+            long elapsedMs = pauses.elapsedMs(purpose);
+            if (cause != null && elapsedMs > (longest == null ? -1 : longest.elapsedMs)) {
+                longest = new Pause(cause, pauses.blocks(false), elapsedMs);
+            }
+        }
+        return longest;
+    }
+
+    private static @Nullable String describe(Pauses.Purpose purpose) {
+        return switch (purpose) {
+            case CLIENT_COMMAND -> "CLIENT PAUSE";
+            case FAILOVER -> "a failover";
+            case MIGRATE, SLOT_HANDOFF -> "a migration of keys";
+            case SHUTDOWN -> "SHUTDOWN";
+            case SITE -> null; // the node reports that the cluster is down
+        };
+    }
+
+    /** Returns true if a write is rejected or has to wait now. */
+    public boolean blocksWrites() {
+        return heapFull || maxMemoryReached || pause != null;
+    }
+}
