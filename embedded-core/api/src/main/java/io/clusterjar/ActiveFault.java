@@ -137,7 +137,19 @@ public final class ActiveFault implements Fault {
          *
          * @since 0.2.0
          */
-        ROLLBACK_DISK
+        ROLLBACK_DISK,
+        /**
+         * The silent loss of the connections that were open when it was injected.
+         *
+         * @since 0.2.0
+         */
+        DROP_OPEN,
+        /**
+         * A node whose heap has no room for more data.
+         *
+         * @since 0.2.0
+         */
+        FULL_HEAP
     }
 
     private final FaultRegistry.Entry entry;

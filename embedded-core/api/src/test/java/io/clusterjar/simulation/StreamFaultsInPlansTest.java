@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.Fault;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.client.UnknownOutcomeException;
 import io.clusterjar.simulation.plan.FaultMix;
@@ -75,6 +76,41 @@ class StreamFaultsInPlansTest {
             assertThatThrownBy(() -> client.incr("n")).isInstanceOf(UnknownOutcomeException.class);
             assertThat(client.get("n")).isEqualTo("3");
         });
+    }
+
+    @Test
+    void shouldDropOnlyTheOpenConnectionWhenInjectedLater() {
+        play("drift node-1 rate=1", run -> {
+            SimulatedClient client = run.client("shop");
+            client.incr("n");
+
+            run.deployment().inject(FaultSpec.parse("drop-open node-1 client(shop)"));
+
+            long startMs = run.nowMs();
+            assertThatThrownBy(() -> client.incr("n")).isInstanceOf(UnknownOutcomeException.class);
+            assertThat(run.nowMs() - startMs).as("no reset ends the wait").isGreaterThanOrEqualTo(1000);
+            assertThat(client.get("n")).isEqualTo("1");
+        });
+    }
+
+    @Test
+    void shouldKeepAReplicaLinkedButStaleWhenItsConnectionIsDropped() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).startStepped(1)) {
+            for (boolean heal : new boolean[] {true, false}) {
+                Fault fault = redis.inject(FaultSpec.parse("drop-open node-1 node-2 planes=replication"));
+                redis.node(0).execute("SET", "key" + heal, "book");
+
+                redis.clock().advance(Duration.ofSeconds(30));
+                assertThat(redis.node(1).isLinkedTo(redis.node(0))).isTrue();
+                assertThat(redis.node(1).execute("GET", "key" + heal)).isNull();
+
+                if (heal) {
+                    fault.close();
+                }
+                redis.clock().advance(Duration.ofSeconds(heal ? 2 : 35)); // a reset, or else repl-timeout
+                assertThat(redis.node(1).execute("GET", "key" + heal)).isEqualTo("book");
+            }
+        }
     }
 
     @Test

@@ -196,6 +196,8 @@ class EveryFaultKindTest {
                         node + ",'mode':'missing','file':'nodes.conf'");
             case LOSE_DISK -> asSpec("lose-disk node-4", node);
             case ROLLBACK_DISK -> asSpec("rollback-disk node-4", node);
+            case DROP_OPEN -> asSpec("drop-open node-1 node-2 planes=bus", pair + "'planes':['bus']");
+            case FULL_HEAP -> asSpec("full-heap node-4", node);
             case CHAOS ->
                 new Case(
                         "chaos \"@1h+1s pause node-4\" --seed 7",

@@ -60,7 +60,7 @@ public final class NodeHost implements SocketOwner {
     private final Timers timers;
     private final RandomSource random;
     private final HostNet net;
-    private final Memory memory;
+    private final FaultyMemory memory;
     private final Set<OwnedStream> streams = new LinkedHashSet<>();
     /** Events queued while the node is suspended. Tests replace it with a queue that cannot grow. */
     Fifo<Runnable> backlog = new Fifo<>();
@@ -95,7 +95,7 @@ public final class NodeHost implements SocketOwner {
         this.clock = new SkewedClock(this, loop, runtime.time());
         this.timers = runtime.followsRealTime() ? realTimeTimers : new HostTimers(this);
         this.net = new HostNet(runtime, this, loop);
-        this.memory = runtime.memory();
+        this.memory = new FaultyMemory(runtime.memory());
     }
 
     /**
@@ -182,6 +182,11 @@ public final class NodeHost implements SocketOwner {
 
     public Memory memory() {
         return memory;
+    }
+
+    /** See {@link FaultyMemory#setFull}. Called at a safepoint. */
+    public void setHeapFull(boolean full) {
+        memory.setFull(full);
     }
 
     @Override

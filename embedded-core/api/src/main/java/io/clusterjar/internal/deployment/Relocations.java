@@ -11,12 +11,13 @@ import io.clusterjar.internal.fault.NodeFault;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.runtime.VacatedAddresses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Restarts nodes at other addresses, and returns them to their original ones. No peer is updated: peers learn an
@@ -50,13 +51,37 @@ public final class Relocations {
 
     /** Restarts a node on a free port. After a permanent move, only a reset returns it to its original address. */
     public Fault move(Server node, OldAddress oldAddress, boolean permanent) {
-        FaultValue value =
-                FaultValue.ofNode(Kind.ADDRESS, node.name(), "oldAddress", oldAddress, "permanent", permanent);
+        return move(
+                node, FaultValue.ofNode(Kind.ADDRESS, node.name(), "oldAddress", oldAddress, "permanent", permanent));
+    }
+
+    /** Restarts a node on a free port, or on its port of the host that the fault names. */
+    public Fault move(Server node, FaultValue value) {
         return relocate(List.of(node), value, () -> {
-            Address old = leave(node, oldAddress == OldAddress.SILENT);
-            node.managedNode().addresses().moveTo(old.withPort(0));
-            if (permanent) {
-                abandoned.putIfAbsent(node, Objects.requireNonNull(originals.remove(node)));
+            if (value.has("host")) {
+                requireHost(node, value.text("host"));
+            }
+            Address old = leave(node, value.get("oldAddress", OldAddress.class) == OldAddress.SILENT);
+            if (value.has("host")) {
+                assign(node, new Address(value.text("host"), old.port()));
+            } else {
+                node.managedNode().addresses().moveTo(old.withPort(0));
+            }
+            Address original = value.isSet("permanent") ? originals.remove(node) : null;
+            if (original != null) {
+                abandoned.putIfAbsent(node, original);
+            }
+        });
+    }
+
+    /** Exchanges the addresses of two groups, pair by pair. Nodes that are down stay down. */
+    public Fault swap(List<Server> first, List<Server> second, FaultValue value) {
+        return relocate(Stream.concat(first.stream(), second.stream()).toList(), value, () -> {
+            for (int i = 0; i < first.size(); i++) {
+                Address one = leave(first.get(i), false);
+                Address other = leave(second.get(i), false);
+                assign(first.get(i), other);
+                assign(second.get(i), one);
             }
         });
     }
@@ -83,10 +108,13 @@ public final class Relocations {
         deployment.requireEmbedded("restartAtNewAddress(..)");
         Fault fault = deployment.callAtSafepoint(() -> {
             nodes.forEach(this::requireMovable);
+            List<Server> starting = nodes.stream()
+                    .filter(node -> !value.has("swapWith") || node.state() != NodeState.DOWN)
+                    .toList();
             changeAddresses.run();
             Fault registered = register(nodes, value);
             controller.note(nodes.get(0), value.toString());
-            controller.startAll(nodes);
+            controller.startAll(starting);
             return registered;
         });
         nodes.forEach(controller::awaitLoaded);
@@ -105,6 +133,22 @@ public final class Relocations {
                 throw new IllegalStateException(node.name() + " cannot announce a new address because it has "
                         + key.configName() + "=" + port + ". Remove that parameter");
             }
+        }
+    }
+
+    private void requireHost(Server node, String host) {
+        ManagedNode managedNode = node.managedNode();
+        String bind = managedNode.initialParameter(ConfigKey.BIND.configName());
+        String announced = managedNode.initialParameter(ConfigKey.CLUSTER_ANNOUNCE_IP.configName())
+                + managedNode.initialParameter(ConfigKey.REPLICA_ANNOUNCE_IP.configName());
+        if (!bind.matches("127\\.[0-9.]+") || !announced.isEmpty()) {
+            throw new IllegalStateException(node.name() + " cannot move to host=" + host
+                    + ". Bind it to one loopback address, and set no cluster-announce-ip or replica-announce-ip");
+        }
+        if (launcher.runtime().followsRealTime() && !SourceAddresses.isLocal(host)) {
+            throw new IllegalStateException(node.name() + " cannot move to host=" + host
+                    + ", which is not a local address. Add it (on macOS: sudo ifconfig lo0 alias " + host
+                    + "), or use a simulation");
         }
     }
 
@@ -172,7 +216,7 @@ public final class Relocations {
     /** Stops all moved nodes and gives them their original addresses. The caller restarts them. */
     void returnAll() {
         var unused = stopAndReturn(List.copyOf(originals.keySet()));
-        abandoned.keySet().forEach(node -> faults.unregister(Kind.ADDRESS, node));
+        deployment.serverRegistry().currentAndRemovedServers().forEach(node -> faults.unregister(Kind.ADDRESS, node));
     }
 
     /** Like {@link #returnAll}, but saves no data, and releases the addresses that were used meanwhile. */

@@ -13,6 +13,7 @@ import io.clusterjar.internal.simulation.app.AppInstance;
 import io.clusterjar.internal.simulation.plan.SelectorText;
 import io.clusterjar.simulation.plan.Selector;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -184,6 +185,8 @@ public final class FaultInjector {
     private @Nullable Fault eachNode(FaultValue fault) {
         if (fault.has("successor")) {
             return reassign(fault);
+        } else if (fault.has("swapWith")) {
+            return swap(fault);
         }
         boolean needsRedis =
                 switch (fault.kind()) {
@@ -227,7 +230,7 @@ public final class FaultInjector {
     }
 
     private @Nullable Fault onNode(Server node, FaultValue fault) {
-        if (fault.type().target() == Target.OPERATION) {
+        if (fault.type().target() == Target.OPERATION && fault.kind() != Kind.FULL_HEAP) {
             return new Operations(deployment, step).inject(node, fault);
         }
         return step ? NodeFaults.injectStep(node, fault) : NodeFaults.inject(node, fault);
@@ -249,6 +252,28 @@ public final class FaultInjector {
                     "successor", "successor=" + fault.selector("successor") + " must be another node");
         }
         return null;
+    }
+
+    /** Exchanges the addresses of two groups, pair by pair. */
+    private @Nullable Fault swap(FaultValue fault) {
+        List<Server> first = servers(fault, "node", node -> true);
+        List<Server> second = servers(fault, "swapWith", node -> true);
+        if (first.isEmpty() || first.size() != second.size() || !Collections.disjoint(first, second)) {
+            if (step) {
+                return null;
+            }
+            throw new FaultArgumentException(
+                    "swapWith",
+                    "swapWith=" + fault.selector("swapWith") + " must be as many nodes as " + fault.selector("node")
+                            + ", and none of them");
+        }
+        FaultValue resolved = fault.with("node", namesOf(first), "swapWith", namesOf(second));
+        Supplier<Fault> swap = () -> deployment.nodeController().relocations().swap(first, second, resolved);
+        return step ? NodeFaults.restartStep(first.get(0), resolved, true, swap::get) : swap.get();
+    }
+
+    private static Selector namesOf(List<Server> nodes) {
+        return Targets.selectorOf(nodes.stream().map(Server::name).toList());
     }
 
     private @Nullable Fault operation(FaultValue fault) {
@@ -292,9 +317,7 @@ public final class FaultInjector {
             return Selector.all();
         }
         List<Server> nodes = servers(fault, parameter, Server::isRedisNode);
-        return nodes.isEmpty()
-                ? null
-                : Targets.selectorOf(nodes.stream().map(Server::name).toList());
+        return nodes.isEmpty() ? null : namesOf(nodes);
     }
 
     private <T> List<T> matches(FaultValue fault, String parameter, Supplier<List<T>> resolution) {

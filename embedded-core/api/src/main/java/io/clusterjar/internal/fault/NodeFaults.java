@@ -4,7 +4,6 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.LoadCause;
 import io.clusterjar.NodeState;
-import io.clusterjar.OldAddress;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.internal.deployment.LoadingHolds;
 import io.clusterjar.internal.deployment.NodeController;
@@ -16,7 +15,7 @@ import io.clusterjar.runtime.disk.FaultyDisk;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Injects the faults of one server's process, disk and clock. */
+/** Injects the faults of one server's process, disk, heap and clock. */
 public final class NodeFaults {
     private NodeFaults() {}
 
@@ -32,13 +31,13 @@ public final class NodeFaults {
                 fault.has("successor")
                         ? FaultInjector.attribute(
                                 "successor", () -> nodes.relocations().move(node, successor(node, fault)))
-                        : nodes.relocations()
-                                .move(node, fault.get("oldAddress", OldAddress.class), fault.isSet("permanent"));
+                        : nodes.relocations().move(node, fault);
             case LOADING -> nodes.loadingHolds().hold(node, fault.get("cause", LoadCause.class));
-            case FAIL_FSYNC -> disk(node, fault, "failing fsync", on -> machines.failFsync(machine, on));
-            case FULL_DISK -> disk(node, fault, "full disk", on -> machines.fillDisk(machine, on));
+            case FAIL_FSYNC -> toggle(node, fault, "failing fsync", on -> machines.failFsync(machine, on));
+            case FULL_DISK -> toggle(node, fault, "full disk", on -> machines.fillDisk(machine, on));
+            case FULL_HEAP -> toggle(node, fault, "full heap", on -> machines.fillHeap(machine, on));
             case SLOW_DISK ->
-                disk(
+                toggle(
                         node,
                         fault,
                         "slow disk",
@@ -57,7 +56,7 @@ public final class NodeFaults {
                 .get(0);
     }
 
-    private static Fault disk(Server node, FaultValue fault, String feature, Consumer<Boolean> toggle) {
+    private static Fault toggle(Server node, FaultValue fault, String feature, Consumer<Boolean> toggle) {
         node.deployment().checkOpen();
         node.deployment().requireEmbedded(feature);
         return node.deployment()
@@ -105,7 +104,7 @@ public final class NodeFaults {
         });
     }
 
-    private static Fault restartStep(Server node, FaultValue fault, boolean possible, Runnable injection) {
+    static Fault restartStep(Server node, FaultValue fault, boolean possible, Runnable injection) {
         if (!possible) {
             return CompoundFault.inactive(fault);
         }

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Injects disk and clock faults into a deployment's nodes. They persist across restarts. Callable from any thread
+ * Injects disk, heap and clock faults into a deployment's nodes. They persist across restarts. Callable from any thread
  * except a node's own.
  */
 public final class MachineFaults {
@@ -21,17 +21,17 @@ public final class MachineFaults {
     }
 
     public void failFsync(ManagedNode node, boolean on) {
-        changeDisk(node, on ? "disk fails to sync" : "disk syncs again", () -> node.disk()
+        change(node, on ? "disk fails to sync" : "disk syncs again", () -> node.disk()
                 .setFailsFsync(on));
     }
 
     public void fillDisk(ManagedNode node, boolean on) {
-        changeDisk(node, on ? "disk full" : "disk has space again", () -> node.disk()
+        change(node, on ? "disk full" : "disk has space again", () -> node.disk()
                 .setFull(on));
     }
 
     public void slowDisk(ManagedNode node, Duration duration) {
-        changeDisk(node, "an fsync takes " + duration.toMillis() + " ms", () -> node.disk()
+        change(node, "an fsync takes " + duration.toMillis() + " ms", () -> node.disk()
                 .setSyncMs(duration.toMillis()));
     }
 
@@ -42,17 +42,17 @@ public final class MachineFaults {
 
     /** Damages a file of a node that is down. */
     public void damageFile(ManagedNode node, String file, FileDamage damage, int bytes) {
-        changeDisk(node, "damaged " + file, () -> damage.apply(files(node), file, bytes));
+        change(node, "damaged " + file, () -> damage.apply(files(node), file, bytes));
     }
 
     /** Deletes the files of a node that is down. */
     public void loseDisk(ManagedNode node) {
-        changeDisk(node, "disk lost", node::deleteFiles);
+        change(node, "disk lost", node::deleteFiles);
     }
 
     /** Sets whether the node's files return to their current content whenever it stops. */
     public void rollBackDisk(ManagedNode node, boolean on) {
-        changeDisk(
+        change(
                 node,
                 on ? "disk copied" : "disk keeps its changes again",
                 () -> node.setAfterStop(on ? copy(node) : null));
@@ -72,11 +72,16 @@ public final class MachineFaults {
         };
     }
 
-    private void changeDisk(ManagedNode node, String description, Runnable change) {
+    private void change(ManagedNode node, String description, Runnable change) {
         launcher.atSafepoint(() -> {
             change.run();
             launcher.lifecycle().record(node, EventKind.NOTE, description);
         });
+    }
+
+    /** Sets whether a node's heap has no room for more data. */
+    public void fillHeap(ManagedNode node, boolean on) {
+        change(node, on ? "heap full" : "heap has space again", () -> node.setHeapFull(on));
     }
 
     /** Sets the offset of a node's wall clock. */

@@ -52,6 +52,8 @@ public final class ManagedNode {
     private @Nullable String temporaryRdb;
 
     private @Nullable Runnable afterStop;
+    /** True while a test reports a full heap to the node. Applies to every incarnation. */
+    private boolean heapFull;
 
     private volatile State state = State.DOWN;
     /** The number of incarnations so far. */
@@ -166,7 +168,10 @@ public final class ManagedNode {
         Address known = peer.addresses.hasMoved() && redisInstance instanceof RedisNode embedded
                 ? embedded.view().addressOfPeer(peer.status().id())
                 : null;
-        return known == null ? peer.address() : peer.address().withPort(known.port());
+        if (known == null) {
+            return peer.address();
+        }
+        return peer.addresses.wasAt(known) ? known : peer.address().withPort(known.port());
     }
 
     /** Sets whether this and later incarnations stay in the loading state once they load data. */
@@ -174,6 +179,13 @@ public final class ManagedNode {
         loadHeld = held;
         if (redisInstance instanceof RedisNode embedded) {
             embedded.loadControl().setHeld(held);
+        }
+    }
+
+    void setHeapFull(boolean full) {
+        heapFull = full;
+        if (current != null) {
+            current.host().setHeapFull(full);
         }
     }
 
@@ -334,6 +346,7 @@ public final class ManagedNode {
         incarnations++;
         current = new Incarnation(newHost, newInstance, newMonitor);
         clock.attach(newHost.clock());
+        newHost.setHeapFull(heapFull);
 
         redisInstance = newInstance instanceof RedisInstance redis ? redis : null;
 

@@ -188,7 +188,11 @@ class FaultKindsTest {
                         "damage-file node-1 mode=torn-tail bytes=3",
                         Kind.DAMAGE_FILE,
                         Map.of("node", "node-1", "mode", "torn-tail", "bytes", 3)),
-                built("lose-disk node-1", Kind.LOSE_DISK, Map.of("node", "node-1")));
+                built("lose-disk node-1", Kind.LOSE_DISK, Map.of("node", "node-1")),
+                built("drop-open node-1 rest planes=bus", Kind.DROP_OPEN, Map.of("a", "node-1", "planes", "bus")),
+                built("full-heap node-1", Kind.FULL_HEAP, Map.of("node", "node-1")),
+                built("address node-4 host=127.0.0.2", Kind.ADDRESS, Map.of("node", "node-4", "host", "127.0.0.2")),
+                built("address node-4 swapWith=node-5", Kind.ADDRESS, Map.of("node", "node-4", "swapWith", "node-5")));
     }
 
     /** Returns the case of a kind that has no Java method of its own. */

@@ -94,7 +94,7 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
         if (fault.isSet("powerLoss")) {
             traits.add(Trait.LOSES_UNSYNCED_DATA);
         }
-        if (fault.type().target() == Target.OPERATION && fault.has("node")) {
+        if (fault.type().target() == Target.OPERATION && fault.has("node") && fault.kind() != Kind.FULL_HEAP) {
             traits.addAll(List.of(Trait.RUNS_COMMANDS, Trait.CHANGES_TOPOLOGY));
         }
         return traits;
@@ -123,6 +123,9 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
     /** Passes the kind's own parameters. A node replaces the others, and an optional zero or false is left out. */
     private Optional<Code> method(Code receiver) {
         String method = fault.type().javaMethod();
+        if (method.isEmpty() || Stream.of("permanent", "host", "swapWith").anyMatch(fault::isSet)) {
+            return Optional.empty();
+        }
         List<Object> arguments = new ArrayList<>();
         for (Parameter parameter : fault.type().ownParameters()) {
             Object value = fault.arguments().get(parameter.name());
@@ -133,7 +136,7 @@ record Injection(FaultValue fault, Map<String, List<Endpoint>> named, Code.@Null
                 arguments.add(parameter.name().equals("powerLoss") ? CrashMode.POWER_LOSS : value);
             }
         }
-        return method.isEmpty() ? Optional.empty() : Optional.of(receiver.call(method, arguments));
+        return Optional.of(receiver.call(method, arguments));
     }
 
     private Optional<Code> partition() {

@@ -69,6 +69,9 @@ public interface LinkRule {
          */
         LinkRule forLink(LinkId link, RandomSource random, long nowNs);
 
+        /** Called once the rules of all connections that are open at the injection have been created. */
+        default void onApplied() {}
+
         /** Returns true if the rules override {@link LinkRule#forConnection}. */
         default boolean isPerConnection() {
             return false;

@@ -39,6 +39,11 @@ public final class StreamRules {
         return new Factory(() -> bothDirections, timeoutNs);
     }
 
+    /** Black-holes the connections that are open when the rule is applied, and no later ones. */
+    public static LinkRule.Factory dropOpen() {
+        return new DropOpen();
+    }
+
     private static long positiveNs(String name, Duration duration) {
         if (duration.isNegative() || duration.isZero()) {
             throw new IllegalArgumentException(name + "=" + Durations.format(duration) + " must be positive");
@@ -55,6 +60,45 @@ public final class StreamRules {
         @Override
         public boolean isPerConnection() {
             return true;
+        }
+    }
+
+    private static final class DropOpen implements LinkRule.Factory {
+        private static final LinkRule UNAFFECTED = (lengthBytes, nowNs) -> 0;
+
+        private boolean applied;
+        private final PerConnection rules = new PerConnection(startNs -> applied ? UNAFFECTED : new Dropped(startNs));
+
+        @Override
+        public LinkRule forLink(LinkId link, RandomSource random, long nowNs) {
+            return rules;
+        }
+
+        @Override
+        public void onApplied() {
+            applied = true;
+        }
+
+        @Override
+        public boolean isPerConnection() {
+            return true;
+        }
+
+        @Override
+        public long settlingNs() {
+            return 0;
+        }
+    }
+
+    private record Dropped(long dropAtNs) implements LinkRule {
+        @Override
+        public long delayNs(int lengthBytes, long nowNs) {
+            return 0;
+        }
+
+        @Override
+        public LinkCut cut(long nowNs) {
+            return LinkCut.BLACKHOLE;
         }
     }
 

@@ -363,6 +363,7 @@ public final class VirtualNetwork {
             faults.add(created[0]);
             notifyInjected(created[0], links);
             refresh();
+            rule.onApplied();
         });
         return created[0];
     }

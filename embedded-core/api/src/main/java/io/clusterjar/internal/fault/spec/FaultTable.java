@@ -173,7 +173,19 @@ public final class FaultTable {
                                                 Range.NODES,
                                                 "Takes the old address.")
                                         .optional(),
-                                Parameter.flag("permanent", "Keeps the new address when the fault is healed."))
+                                Parameter.flag("permanent", "Keeps the new address when the fault is healed."),
+                                new Parameter(
+                                                "host",
+                                                Parameter.Type.TEXT,
+                                                Range.LOOPBACK,
+                                                "The new host, with the old port.")
+                                        .optional(),
+                                new Parameter(
+                                                "swapWith",
+                                                Parameter.Type.SELECTOR,
+                                                Range.NODES,
+                                                "As many nodes, which exchange addresses with these.")
+                                        .optional())
                         .check(FaultTable::checkAddress);
             case LOADING ->
                 new FaultType(kind, NODE, "holdLoading", "Keeps a node in the LOADING state.")
@@ -231,6 +243,16 @@ public final class FaultTable {
                 new FaultType(kind, NODE, "", "Kills a node and deletes all its files. Healing only restarts it.");
             case ROLLBACK_DISK ->
                 new FaultType(kind, DISK, "", "Copies a node's files, and restores that copy whenever the node stops.");
+            case DROP_OPEN ->
+                new FaultType(kind, LINKS, "", "Silently drops the connections that are open now. New ones work.")
+                        .rule(it -> StreamRules.dropOpen());
+            case FULL_HEAP ->
+                new FaultType(
+                                kind,
+                                OPERATION,
+                                "",
+                                "Makes a node reject writes with OOM, as when the JVM's heap is full.")
+                        .with(Target.node(Range.NODES, "The node."));
         };
     }
 
@@ -272,8 +294,9 @@ public final class FaultTable {
     }
 
     private static void checkAddress(FaultValue fault) {
-        fault.requireAtMostOne(List.of("oldAddress", "successor"));
-        fault.requireAtMostOne(List.of("successor", "permanent"));
+        fault.requireAtMostOne(List.of("oldAddress", "successor", "swapWith"));
+        fault.requireAtMostOne(List.of("successor", "swapWith", "permanent"));
+        fault.requireAtMostOne(List.of("successor", "swapWith", "host"));
     }
 
     private static void checkLoading(FaultValue fault) {

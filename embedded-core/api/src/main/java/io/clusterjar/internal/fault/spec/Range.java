@@ -28,6 +28,9 @@ record Range(String text, Rule rule, double min, double max) {
     static final Range PROCESSES =
             new Range("nodes, or application instances such as client(app-1); not clients or rest", Rule.PROCESSES);
     static final Range REPLICAS = new Range("replicas", Rule.REPLICAS);
+    static final Range LOOPBACK = new Range("a loopback address, such as 127.0.0.2", Rule.LOOPBACK);
+
+    private static final String OCTET = "(25[0-4]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
 
     enum Rule {
         ANY,
@@ -37,7 +40,8 @@ record Range(String text, Rule rule, double min, double max) {
         NOT_REST,
         NODES,
         PROCESSES,
-        REPLICAS
+        REPLICAS,
+        LOOPBACK
     }
 
     private Range(String text, Rule rule) {
@@ -64,6 +68,7 @@ record Range(String text, Rule rule, double min, double max) {
             case ERROR ->
                 RequestParameters.standardError(value.toString()).isPresent()
                         || value.toString().matches("[A-Z]+( [^\r\n]*)?");
+            case LOOPBACK -> value.toString().matches("127(\\." + OCTET + "){3}") && !value.equals("127.0.0.0");
             case NOT_REST -> value != Selector.rest();
             case NODES -> isNodes((Selector) value);
             case PROCESSES ->

@@ -5,6 +5,7 @@ import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.simulation.app.AppInstances;
 import io.clusterjar.simulation.plan.Selector;
 import io.clusterjar.simulation.plan.Topology;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,6 +47,12 @@ public final class TopologyCheck {
         } else if (fault.has("successor")
                 && count(fault.selector("node").and(fault.selector("successor")), topology) < 2) {
             return Optional.of(fault + " has no effect: it needs two different nodes");
+        } else if (fault.has("swapWith")
+                && fault.selector("node") instanceof Selector.Nodes first
+                && fault.selector("swapWith") instanceof Selector.Nodes second
+                && (first.indices().size() != second.indices().size()
+                        || !Collections.disjoint(first.indices(), second.indices()))) {
+            return Optional.of(fault + " has no effect: it needs two separate groups of the same size");
         }
         boolean needsReplicas = kind == Kind.FAILOVER || kind == Kind.WIPE || fault.isSet("cause");
         return needsReplicas ? problem(Selector.replicas(), topology) : Optional.empty();

@@ -37,7 +37,7 @@ class FaultTableTest {
     @Test
     void shouldListTheParametersOfTheJavaMethodWhenAKindIsALinkFault() {
         for (FaultType type : FaultTable.all()) {
-            if (type.target() == Target.LINKS) {
+            if (type.target() == Target.LINKS && !type.javaMethod().isEmpty()) {
                 assertThat(Stream.of(Network.Link.class.getMethods())
                                 .filter(method -> method.getName().equals(type.javaMethod()))
                                 .map(Method::getParameterCount))
