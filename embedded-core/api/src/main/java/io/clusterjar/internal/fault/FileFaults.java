@@ -4,6 +4,7 @@ import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
+import io.clusterjar.engine.node.DamagedFiles;
 import io.clusterjar.engine.util.Glob;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
@@ -102,7 +103,10 @@ final class FileFaults {
                 .orElse(null);
     }
 
+    /** Omits the files that an edge node has set aside, because it never reads them again. */
     private List<String> names() {
-        return machines.files(node.managedNode()).list();
+        return machines.files(node.managedNode()).list().stream()
+                .filter(name -> !DamagedFiles.isSetAside(name))
+                .toList();
     }
 }

@@ -39,6 +39,11 @@ public final class DamagedFiles {
         this.disk = disk;
     }
 
+    /** Returns true if the file belongs to a set. */
+    public static boolean isSetAside(String file) {
+        return MEMBER.matcher(file).matches();
+    }
+
     /** Returns the numbers of the sets in ascending order. */
     private TreeSet<Integer> numbers() {
         TreeSet<Integer> numbers = new TreeSet<>();
