@@ -104,6 +104,17 @@ final class MasterLink implements StreamHandler {
 
         RdbSpool newSpool();
 
+        /** Returns true if a received RDB must pass {@link #verify} before it replaces the data. */
+        default boolean verifiesSnapshot() {
+            return false;
+        }
+
+        /** Checks and closes a received RDB without changing the data. The result may precede the return. */
+        default void verify(ByteSource rdb, LoadCallback whenVerified) {
+            rdb.close();
+            whenVerified.onLoaded(true);
+        }
+
         /**
          * Loads and closes a received RDB.
          *
@@ -599,8 +610,22 @@ final class MasterLink implements StreamHandler {
     }
 
     private void onRdbReceived(RdbReceiver received) {
-        rdbReceiver = null;
         loading = true;
+        if (!owner.verifiesSnapshot()) {
+            load(received);
+            return;
+        }
+        owner.verify(received.peek(), valid -> {
+            if (valid && state != State.CLOSED) {
+                load(received);
+            } else {
+                onLoadFinished(false, false);
+            }
+        });
+    }
+
+    private void load(RdbReceiver received) {
+        rdbReceiver = null;
         loadedBytes = received.receivedBytes();
         boolean ackRequired = received.hasEofMark() && !plainSync;
         owner.onSnapshot(received.take(), masterId, masterOffset, new LoadCallback() {

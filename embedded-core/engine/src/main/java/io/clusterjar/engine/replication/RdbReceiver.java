@@ -86,6 +86,11 @@ final class RdbReceiver implements AutoCloseable {
         return hasEofMark() ? tailBytes == MARK_BYTES && Arrays.equals(tail, mark) : receivedBytes == lengthBytes;
     }
 
+    /** Returns the complete RDB for a reader that precedes {@link #take}. */
+    ByteSource peek() {
+        return spool.open();
+    }
+
     /** Returns the complete RDB, which can be read once. */
     ByteSource take() {
         ByteSource all = spool.open();

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * or after a {@link ResyncBackoff} if the profile cannot read the master's RDB.
  */
 final class ReplicaRole implements MasterLink.Owner {
+    private static final String KEEPS_DATA = ". The replica keeps its previous data";
+
     private final NodeEnvironment env;
     private final Dataset dataset;
     private final ExecutionState execution;
@@ -352,10 +354,41 @@ final class ReplicaRole implements MasterLink.Owner {
     }
 
     @Override
+    public boolean verifiesSnapshot() {
+        return config().protectsData()
+                && hasData()
+                && !config().text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb");
+    }
+
+    private boolean hasData() {
+        return dataset.databases().size() > 0 || dataset.libraries().count() > 0;
+    }
+
+    @Override
+    public void verify(ByteSource rdb, MasterLink.LoadCallback whenVerified) {
+        SnapshotLoader.Callback onRead = (read, failure) -> {
+            if (failure == null) {
+                whenVerified.onLoaded(true);
+            } else {
+                onSnapshotRefused(failure + KEEPS_DATA, backoff.onRefused(env.monotonicMs()), whenVerified);
+            }
+        };
+        replication.loader().start(rdb, SnapshotLoader.Mode.VERIFY, SnapshotLoading.rules(replication, link), onRead);
+    }
+
+    private void onSnapshotRefused(String failure, long retryMs, MasterLink.LoadCallback whenLoaded) {
+        linkLog.loadFailed(failure, retryMs);
+        whenLoaded.onLoaded(false);
+        linkFailure = failure; // the link has ended without a reason of its own
+    }
+
+    @Override
     public void onSnapshot(ByteSource received, @Nullable String id, long offset, MasterLink.LoadCallback whenLoaded) {
         dataset.history().onResyncStarted(id, link == null ? "" : link.stream().peerEndpoint());
         ByteSource rdb = SnapshotLoading.prepare(replication, received);
         SnapshotLoader.Mode mode = SnapshotLoading.loadMode(replication, rdb, id);
+        boolean discardsData = mode == SnapshotLoader.Mode.FLUSH_FIRST && hasData();
+        long discardedAtMs = dataCurrentAtMs;
         if (mode == SnapshotLoader.Mode.FLUSH_FIRST) {
             canPartialResync = false; // until now the old data was intact and allowed a partial resync
             dataCurrentAtMs = 0;
@@ -370,7 +403,13 @@ final class ReplicaRole implements MasterLink.Owner {
         replication.loader().start(rdb, mode, SnapshotLoading.rules(replication, link), new SnapshotLoader.Callback() {
             @Override
             public void onLoaded(RdbLoader loaded, @Nullable String failure) {
-                onSnapshotLoaded(loaded, failure, id, offset, whenLoaded);
+                ReplicationGuard guard = replication.guard();
+                if (failure != null && discardsData && guard != null && guard.reloadData()) {
+                    dataCurrentAtMs = discardedAtMs;
+                    onSnapshotRefused(failure + KEEPS_DATA, backoff.onReloaded(env.monotonicMs()), whenLoaded);
+                } else {
+                    onSnapshotLoaded(loaded, failure, id, offset, whenLoaded);
+                }
             }
         });
     }
@@ -382,9 +421,7 @@ final class ReplicaRole implements MasterLink.Owner {
             long offset,
             MasterLink.LoadCallback whenLoaded) {
         if (failure != null) {
-            linkLog.loadFailed(failure, loaded.isUnsupported() ? backoff.onRefused(env.monotonicMs()) : 0);
-            whenLoaded.onLoaded(false);
-            linkFailure = failure; // the link has ended without a reason of its own
+            onSnapshotRefused(failure, loaded.isUnsupported() ? backoff.onRefused(env.monotonicMs()) : 0, whenLoaded);
             return;
         }
         replication.replicas().disconnectAll();

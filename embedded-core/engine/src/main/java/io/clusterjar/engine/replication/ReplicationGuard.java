@@ -18,6 +18,11 @@ public interface ReplicationGuard {
     /** Called when the offset that the local AOF has fsynced changes. */
     void onFsynced();
 
+    /** Loads the AOF again after a failed full resync has emptied the memory. Returns false if the node stays empty. */
+    default boolean reloadData() {
+        return false;
+    }
+
     default boolean mayFeedReplicas() {
         return true;
     }

@@ -7,6 +7,7 @@ package io.clusterjar.engine.replication;
 final class ResyncBackoff {
     static final long FIRST_DELAY_MS = 2_000;
     static final long MAX_DELAY_MS = 60_000;
+    static final long MAX_RELOAD_DELAY_MS = 30 * 60_000;
 
     private long delayMs;
     private long refusedAtMs;
@@ -14,6 +15,13 @@ final class ResyncBackoff {
     /** Doubles the delay and returns it. */
     long onRefused(long monotonicMs) {
         delayMs = Math.min(MAX_DELAY_MS, Math.max(FIRST_DELAY_MS, delayMs * 2));
+        refusedAtMs = monotonicMs;
+        return delayMs;
+    }
+
+    /** Like {@link #onRefused}, but longer, for an attempt that has interrupted the clients of the replica. */
+    long onReloaded(long monotonicMs) {
+        delayMs = Math.min(MAX_RELOAD_DELAY_MS, Math.max(MAX_DELAY_MS, delayMs * 2));
         refusedAtMs = monotonicMs;
         return delayMs;
     }

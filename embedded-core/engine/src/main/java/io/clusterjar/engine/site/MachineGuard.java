@@ -2,6 +2,7 @@ package io.clusterjar.engine.site;
 
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
@@ -13,10 +14,14 @@ import org.jspecify.annotations.Nullable;
 public final class MachineGuard implements ReplicationGuard {
     private static final String CONFIRM = SiteRequest.CONFIRM + " ";
 
+    private final Dataset dataset;
+    private final AppendOnlyFile aof;
     private final Replication replication;
     private final Confirmations confirmations;
 
     public MachineGuard(Engine engine, Replication replication, AppendOnlyFile aof) {
+        dataset = engine.dataset();
+        this.aof = aof;
         this.replication = replication;
         confirmations = new Confirmations(engine, replication, aof, null);
     }
@@ -41,6 +46,15 @@ public final class MachineGuard implements ReplicationGuard {
         if (replication.isReplica()) {
             confirmations.onDemoted();
         }
+    }
+
+    @Override
+    public boolean reloadData() {
+        if (aof.isEnabled() && aof.canShutDown() && aof.reload()) {
+            return true;
+        }
+        dataset.clear(); // a failed load leaves a part of the data
+        return false;
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class RdbLoader implements RdbVisitor {
     private boolean lfu;
     private boolean ignoresChecksum;
     private boolean replaceExisting;
+    private boolean discardsKeys;
     private boolean duplicateKey;
     private boolean unsupported;
     private long loaded;
@@ -97,7 +98,7 @@ public final class RdbLoader implements RdbVisitor {
 
     @Override
     public void database(int index, long keys, long expires) {
-        if (index < keyspace.count()) {
+        if (index < keyspace.count() && !discardsKeys) {
             keyspace.db(index).expand((int) Math.min(MAX_SIZE_HINT, Math.max(0, keys)));
         }
     }
@@ -112,6 +113,9 @@ public final class RdbLoader implements RdbVisitor {
         if (database >= keyspace.count()) {
             throw new RdbRejectedException(
                     "database " + database + " is out of range for databases=" + keyspace.count());
+        }
+        if (discardsKeys) {
+            return;
         }
         if (!keepExpired && expireAtMs != KeyEntry.NEVER && expireAtMs < nowMs) {
             expired.add(new ExpiredKey(database, key));
@@ -161,6 +165,12 @@ public final class RdbLoader implements RdbVisitor {
     /** Sets whether duplicate keys and libraries replace existing ones. Otherwise they are an error. */
     public RdbLoader replaceExisting(boolean on) {
         replaceExisting = on;
+        return this;
+    }
+
+    /** Sets whether keys are only decoded and checked, so that they take no memory. */
+    public RdbLoader discardKeys(boolean on) {
+        discardsKeys = on;
         return this;
     }
 

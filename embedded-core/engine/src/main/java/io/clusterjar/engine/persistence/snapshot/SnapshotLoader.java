@@ -41,7 +41,9 @@ public final class SnapshotLoader {
         /** The old data is replaced only if the load succeeds. Clients get {@code LOADING}. */
         SWAP,
         /** Like {@link #SWAP}, but clients are served from the old data. */
-        SWAP_ASYNC
+        SWAP_ASYNC,
+        /** The RDB is only decoded, and clients are served. It fails only on the content, never for lack of memory. */
+        VERIFY
     }
 
     /** Receives the outcome of a load. */
@@ -136,7 +138,7 @@ public final class SnapshotLoader {
 
     /** Returns true if clients get {@code LOADING}. */
     public boolean rejectsClients() {
-        return startupLoad != null || loader != null && mode != Mode.SWAP_ASYNC;
+        return startupLoad != null || loader != null && mode != Mode.SWAP_ASYNC && mode != Mode.VERIFY;
     }
 
     /** Returns true if, since the last call, the data was flushed for a load that has not completed. */
@@ -191,7 +193,10 @@ public final class SnapshotLoader {
         RdbLoader target = new RdbLoader(keyspace, libraries, limits, startMs, true)
                 .configure(config)
                 .compatibility(rules)
-                .log(env.log());
+                .discardKeys(newMode == Mode.VERIFY);
+        if (newMode != Mode.VERIFY) {
+            target.log(env.log());
+        }
         reader = new RdbReader(newRdb, target, limits, env.memory());
         loader = target;
         callback = onLoaded;
@@ -218,16 +223,18 @@ public final class SnapshotLoader {
                 nextStep = env.timers().after(0, () -> load(STEP_BYTES));
                 return;
             }
-            long waitMs = bytes == Long.MAX_VALUE ? 0 : delayMs();
+            long waitMs = bytes == Long.MAX_VALUE || mode == Mode.VERIFY ? 0 : delayMs();
             if (waitMs > 0) {
                 nextStep = env.timers().after(waitMs, () -> load(STEP_BYTES));
                 return;
             }
             failure = null;
-        } catch (CorruptRdbException | UncheckedIOException e) {
+        } catch (CorruptRdbException e) {
             failure = String.valueOf(e.getMessage());
+        } catch (UncheckedIOException e) {
+            failure = mode == Mode.VERIFY ? null : String.valueOf(e.getMessage());
         } catch (OutOfMemoryError e) { // recoverable: the loaded keys that fill the heap are released next
-            failure = "the data does not fit in the JVM heap";
+            failure = mode == Mode.VERIFY ? null : "the data does not fit in the JVM heap";
         }
         reader = null;
         RdbLoader ended = loader;
@@ -254,10 +261,10 @@ public final class SnapshotLoader {
         if (ended == null || ended != loader || pending == null) {
             return;
         }
-        if (failure == null && mode != Mode.FLUSH_FIRST) {
+        if (failure == null && mode != Mode.FLUSH_FIRST && mode != Mode.VERIFY) {
             dataset.replace(keyspace, libraries, blockedClients);
         }
-        dataLost &= failure != null;
+        dataLost &= failure != null || mode == Mode.VERIFY;
         release(failure != null);
         pending.onLoaded(ended, failure);
     }
@@ -317,7 +324,7 @@ public final class SnapshotLoader {
         DatasetLoader startup = startupLoad;
         if (startup != null) {
             writeProgress(out, startup.totalBytes(), startup.loadedBytes());
-        } else if (from != null && current != null) {
+        } else if (from != null && current != null && mode != Mode.VERIFY) {
             writeProgress(out, from.lengthBytes(), current.offset());
         }
     }
