@@ -7,6 +7,7 @@ import io.clusterjar.Storage;
 import io.clusterjar.edge.internal.backup.Restore;
 import io.clusterjar.edge.internal.cluster.ClusterLauncher;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
+import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.edge.internal.machine.TlsFiles;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -203,11 +205,17 @@ public final class EdgeRedisBuilder {
 
     /**
      * Like {@link #restoreFrom}, but accepts a directory that has data. Once the file is verified, {@code node-1} is
-     * renamed to {@code replaced-} and the time in UTC, and is never deleted.
+     * renamed to {@code replaced-} and the time in UTC, and is never deleted. If the node then cannot load the file, as
+     * when the heap is too small, that directory is renamed back and the start fails.
      */
     public EdgeRedisBuilder restoreReplacing(Path file) {
         restore = new Restore(directory, Objects.requireNonNull(file, "file"), true);
         return this;
+    }
+
+    private Machine startStandalone() {
+        Supplier<Machine> start = () -> MachineLauncher.start(settings(), this::runRestore);
+        return restore == null ? start.get() : restore.load(start);
     }
 
     private void runRestore(ServerConfig config) {
@@ -370,7 +378,7 @@ public final class EdgeRedisBuilder {
         OutboxSettings outboxSettings = outboxSettings();
         ClusterSettings cluster = clusterSettings();
         return cluster == null
-                ? new EdgeRedis(MachineLauncher.start(settings(), this::runRestore), outboxSettings)
+                ? new EdgeRedis(startStandalone(), outboxSettings)
                 : new EdgeRedis(ClusterLauncher.start(settings(), cluster), outboxSettings).join(cluster, false);
     }
 

@@ -225,4 +225,48 @@ class RestoreTest {
         assertThat(swapState(builder(), "new")).isEqualTo(step == 3 ? "saved" : "old");
         assertThat(entries("restore-")).isEmpty();
     }
+
+    /** A duplicate key passes the verification and fails the load, as does a file that is too large for the heap. */
+    @ParameterizedTest(name = "chronicle={0}")
+    @ValueSource(booleans = {false, true})
+    void shouldBringTheOldDataBackWhenTheFileDoesNotLoad(boolean chronicle) throws IOException {
+        swapState(builder(chronicle), "current");
+        Files.write(
+                backup,
+                ScriptedUpstream.rdb(
+                        11, ScriptedUpstream.string("state", "twice").repeat(2)));
+
+        assertThatThrownBy(builder(chronicle).restoreReplacing(backup)::start)
+                .isInstanceOf(StartFailedException.class)
+                .hasMessageContainingAll("Cannot restore", "duplicate key", "The data is unchanged");
+
+        assertThat(entries("re")).isEmpty();
+        assertThat(swapState(builder(chronicle), "")).isEqualTo("current");
+    }
+
+    /** The directory is where a kill leaves the copy: before the load, during it, or while the restore is undone. */
+    @ParameterizedTest
+    @ValueSource(strings = {"restore-verified", "node-1", "restore-unverified"})
+    void shouldStartWithTheOldDataWhenKilledBeforeTheFileWasLoaded(String copy) throws IOException {
+        swapState(builder(), "current");
+        Files.move(data.resolve("node-1"), data.resolve("replaced-1"));
+        Files.copy(backup, Files.createDirectory(data.resolve(copy)).resolve("appendonly.aof"));
+        Files.writeString(data.resolve(copy).resolve("replaces"), "1 replaced-1\n");
+
+        builder().start().close();
+
+        assertUnchanged();
+    }
+
+    @Test
+    void shouldKeepLaterWritesWhenKilledAfterTheFileWasLoaded() throws IOException {
+        swapState(builder(), "old");
+        swapState(builder().restoreReplacing(backup), "later");
+        Path record = data.resolve("node-1/replaces");
+        assertThat(record).doesNotExist();
+        Files.writeString(record, "1 " + entries("replaced-").get(0).getFileName() + "\n");
+
+        assertThat(swapState(builder(), "")).isEqualTo("later");
+        assertThat(record).doesNotExist();
+    }
 }

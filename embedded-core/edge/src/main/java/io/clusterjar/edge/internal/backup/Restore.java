@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.backup;
 
 import io.clusterjar.StartFailedException;
+import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
@@ -17,8 +18,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>That directory is renamed to {@value #VERIFIED}.
  *   <li>{@value #NODE} is renamed to {@value #REPLACED} and the time. This step commits the restore.
  *   <li>{@value #VERIFIED} is renamed to {@value #NODE}.
+ *   <li>The node loads the file. If it fails or is killed before that is done, the replaced data returns.
  * </ol>
  *
  * <p>After a kill, {@link #recover} completes a committed restore and discards any other. The copy has the name of a
@@ -58,23 +62,84 @@ public final class Restore {
 
     /** Completes or discards a restore that was interrupted. Must precede every start, with or without a restore. */
     public static void recover(Path directory) {
+        Path node = directory.resolve(NODE);
         Path verified = directory.resolve(VERIFIED);
-        if (!Files.exists(verified) && !Files.exists(directory.resolve(UNVERIFIED))) {
+        Path unverified = directory.resolve(UNVERIFIED);
+        if (!Files.exists(verified) && !Files.exists(unverified) && !Replacement.exists(node)) {
             return;
         }
         try (FileDisk locked = new FileDisk(directory)) {
-            if (Files.exists(verified) && !Files.exists(directory.resolve(NODE))) {
+            if (Files.exists(verified) && !Files.exists(node)) {
                 locked.rename(VERIFIED, NODE);
                 log(Level.WARNING, "Completed an interrupted restore in " + directory);
-            } else {
-                discardCopies(directory);
+            } else if (Files.exists(verified) || Files.exists(unverified)) {
+                discard(directory);
                 log(Level.WARNING, "Discarded an interrupted restore in " + directory + ". The data is unchanged");
+            }
+            if (undoUnlessLoaded(directory)) {
+                log(Level.WARNING, "Undid a restore in " + directory + " that was not loaded. The data is unchanged");
             }
         } catch (IOException e) {
             throw new StartFailedException(
                     "Cannot clean up the restore in " + directory + ": " + ConfigFiles.reason(e), e);
         } catch (UncheckedIOException e) {
             throw new StartFailedException("Cannot clean up the restore in " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Brings the replaced data back and returns true, unless the node has loaded the backup. Needs the lock. */
+    private static boolean undoUnlessLoaded(Path directory) throws IOException {
+        Path node = directory.resolve(NODE);
+        if (Replacement.replaced(node) == null || Replacement.wasLoaded(node)) {
+            Replacement.delete(node);
+            return false;
+        }
+        FileUnlinker.SYSTEM.rename(node, directory.resolve(UNVERIFIED));
+        FileDisk.syncDirectory(directory);
+        discard(directory);
+        return true;
+    }
+
+    /** Discards the copies of a backup, and renames the data back that one of them has replaced. */
+    private static void discard(Path directory) throws IOException {
+        Path replaced = Replacement.replaced(directory.resolve(UNVERIFIED));
+        if (replaced != null && !Files.exists(directory.resolve(NODE))) {
+            FileUnlinker.SYSTEM.rename(replaced, directory.resolve(NODE));
+            FileDisk.syncDirectory(directory);
+        }
+        discardCopies(directory);
+    }
+
+    /**
+     * Runs the start that calls {@link #run}, and brings the replaced data back if the node does not load the backup.
+     */
+    public Machine load(Supplier<Machine> start) {
+        Machine machine;
+        try {
+            machine = start.get();
+        } catch (RuntimeException | Error e) {
+            if (undoAfter(e) && e instanceof StartFailedException) {
+                throw failure(e.getMessage() + ". The data is unchanged", e);
+            }
+            throw e;
+        }
+        try {
+            Replacement.delete(node);
+        } catch (IOException e) {
+            log(Level.WARNING, "The next start cleans up the restore in " + directory + ": " + ConfigFiles.reason(e));
+        }
+        return machine;
+    }
+
+    private boolean undoAfter(Throwable failure) {
+        if (!Replacement.exists(node)) {
+            return false;
+        }
+        try (FileDisk locked = new FileDisk(directory)) {
+            return undoUnlessLoaded(Path.of(locked.path()));
+        } catch (IOException | UncheckedIOException e) { // the next start tries again
+            failure.addSuppressed(e);
+            return false;
         }
     }
 
@@ -136,11 +201,14 @@ public final class Restore {
         String aside = hasData ? unusedName() : null;
         try {
             keys = copyAndVerify(config);
+            if (aside != null) {
+                Replacement.write(directory.resolve(UNVERIFIED), aside);
+            }
             locked.rename(UNVERIFIED, VERIFIED);
             if (aside != null) {
                 FileUnlinker.SYSTEM.rename(node, directory.resolve(aside));
             } else {
-                deleteFlat(node);
+                deleteAll(node);
             }
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             try {
@@ -203,20 +271,21 @@ public final class Restore {
     /** Renames a verified copy first, so that a partly deleted one is never installed. */
     private static void discardCopies(Path directory) throws IOException {
         Path unverified = directory.resolve(UNVERIFIED);
-        deleteFlat(unverified);
+        deleteAll(unverified);
         if (Files.exists(directory.resolve(VERIFIED))) {
             FileUnlinker.SYSTEM.rename(directory.resolve(VERIFIED), unverified);
-            deleteFlat(unverified);
+            deleteAll(unverified);
         }
     }
 
-    /** Deletes a directory without subdirectories, if it exists. */
-    private static void deleteFlat(Path folder) throws IOException {
+    /** Deletes a directory, if it exists. It does not follow symbolic links. */
+    private static void deleteAll(Path folder) throws IOException {
         if (Files.exists(folder)) {
-            for (Path entry : list(folder)) {
-                FileUnlinker.SYSTEM.delete(entry);
+            try (Stream<Path> entries = Files.walk(folder)) {
+                for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
+                    FileUnlinker.SYSTEM.delete(entry);
+                }
             }
-            FileUnlinker.SYSTEM.delete(folder);
         }
     }
 
