@@ -89,7 +89,7 @@ public final class Outbox {
      * Waits until the events that were added before this call have been delivered. {@link EdgeRedis#close()} does not
      * wait: the next start delivers what is left.
      *
-     * @return false if the timeout elapsed or the outbox was closed first
+     * @return false if the timeout elapsed or the outbox was closed first, or if it has found its files damaged meanwhile
      */
     public boolean awaitDelivery(Duration timeout) throws InterruptedException {
         return service.awaitDelivery(Objects.requireNonNull(timeout, "timeout"));

@@ -4,6 +4,7 @@ import io.clusterjar.ChronicleStorage;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.DamageCheck;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.runtime.os.FileDisk;
@@ -13,6 +14,7 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** Checks and prepares a machine's directory, which may have been written with other options. */
@@ -22,6 +24,7 @@ public final class DataDirectory {
     private static final String CHECKPOINT = "checkpoint";
 
     private static final String RECORD = "deployment.conf";
+    private static final String DAMAGED_RECORD = RECORD + ".damaged";
     private static final String COPY = "rdb-to-aof.tmp";
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -43,6 +46,13 @@ public final class DataDirectory {
         String topology;
         try {
             topology = Files.readString(directory.resolve(RECORD), StandardCharsets.ISO_8859_1);
+            if (topology.chars().anyMatch(c -> c > '~' || c < ' ' && !Character.isWhitespace(c))) {
+                Files.move(
+                        directory.resolve(RECORD),
+                        directory.resolve(DAMAGED_RECORD),
+                        StandardCopyOption.REPLACE_EXISTING);
+                warn(settings, directory.resolve(RECORD) + " is damaged and is written again. It holds no data");
+            }
         } catch (IOException e) {
             throw new StartFailedException(settings.name() + " cannot start: " + e, e);
         }
@@ -70,15 +80,18 @@ public final class DataDirectory {
             String acl = config.text(ConfigKey.ACLFILE);
             if (files.contains(acl)) { // the node would prefer this copy to the user's file
                 disk.rename(acl, acl + ".saved");
-                System.getLogger("io.clusterjar.edge")
-                        .log(
-                                Level.WARNING,
-                                settings.name() + ": the users that ACL SAVE wrote are not loaded. To keep them, copy"
-                                        + " them from " + directory.resolve(acl + ".saved") + " to the ACL file");
+                warn(
+                        settings,
+                        "the users that ACL SAVE wrote are not loaded. To keep them, copy" + " them from "
+                                + directory.resolve(acl + ".saved") + " to the ACL file");
             }
         } catch (UncheckedIOException e) {
             throw new StartFailedException(settings.name() + " cannot start: " + e.getMessage(), e);
         }
+    }
+
+    private static void warn(MachineSettings settings, String text) {
+        System.getLogger("io.clusterjar.edge").log(Level.WARNING, settings.name() + ": " + text);
     }
 
     private static boolean hasAof(List<String> files, ServerConfig config) {
@@ -101,6 +114,9 @@ public final class DataDirectory {
                         null);
             }
         } else if (files.contains(rdb)) {
+            if (files.contains(DamageCheck.AOF_MARKER)) {
+                warn(settings, "the AOF is missing from " + disk.path() + ". Loading " + rdb + ", which may be older");
+            }
             copy(disk, rdb, config.text(ConfigKey.APPENDFILENAME));
         }
     }

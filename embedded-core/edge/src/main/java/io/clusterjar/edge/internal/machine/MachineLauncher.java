@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.machine;
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.DeploymentSpec;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.access.Handles;
 import io.clusterjar.engine.config.ServerConfig;
@@ -16,9 +17,9 @@ import java.util.function.Consumer;
 public final class MachineLauncher {
     private MachineLauncher() {}
 
-    /** Starts one standalone node. */
-    public static Machine start(MachineSettings settings) {
-        return start(settings, config -> {});
+    /** Starts one standalone node that sets damaged files aside, although it has no master to recover from. */
+    public static Machine startContinuingAfterDamage(MachineSettings settings) {
+        return start(settings, ServerConfig::continueAfterDamage, config -> {});
     }
 
     /**
@@ -27,10 +28,16 @@ public final class MachineLauncher {
      * @param beforeStart receives the node's checked configuration, before the directory is locked or changed
      */
     public static Machine start(MachineSettings settings, Consumer<ServerConfig> beforeStart) {
+        return start(settings, config -> {}, beforeStart);
+    }
+
+    private static Machine start(
+            MachineSettings settings, Consumer<ServerConfig> completion, Consumer<ServerConfig> beforeStart) {
         DataDirectory.check(settings, false);
         ProductionConfig production = new ProductionConfig(settings);
-        DeploymentSpec spec =
-                configure(EmbeddedRedis.builder(), settings, production).spec();
+        EmbeddedRedisBuilder builder = configure(EmbeddedRedis.builder(), settings, production);
+        Handles.settings(builder).addCompletion(resolved -> completion.accept(resolved.config()));
+        DeploymentSpec spec = builder.spec();
         beforeStart.accept(production.config());
         DataDirectory.prepare(settings, production.config());
         return Machine.owning(settings, spec.start());

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The undelivered events, on a node with {@code appendfsync always}. Thread-safe: one lock guards all state.
@@ -39,35 +40,63 @@ final class EventQueue implements AutoCloseable {
             redis.call('LTRIM', KEYS[3], ARGV[3], -1)
             """;
 
-    private final ClusterNode node;
+    /** Provides the node that stores the events. */
+    interface NodeSource {
+        /** Returns the node, or throws a {@link ClusterjarException} if it cannot start. */
+        ClusterNode node();
+
+        /** Returns how often the node has started empty after damage. It does not block. */
+        default int losses() {
+            return 0;
+        }
+    }
+
+    private final NodeSource source;
     private final OutboxSettings settings;
     /** Fair, so that busy writers do not starve the forwarder. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private final Condition removal = lock.newCondition();
-    private LocalClient client;
-    private String sender = newSender();
+    private @Nullable LocalClient connection;
+    /** Empty until the queue has been opened. */
+    private String sender = "";
+
+    private int knownLosses;
     /** Set after a failed request, whose effect is unknown. The next call counts the events again. */
-    private boolean stale;
+    private boolean stale = true;
 
     private boolean closed;
     private long lengthBytes;
     private long removed;
     private volatile long size;
 
-    /** Opens the queue as a new sender. */
-    EventQueue(ClusterNode node, OutboxSettings settings) {
-        this.node = node;
+    EventQueue(NodeSource source, OutboxSettings settings) {
+        this.source = source;
         this.settings = settings;
-        client = node.client();
-        String lastId = count();
-        String previous = (String) client.execute("HGET", STATE, "sender");
-        String lastEnded = (String) client.execute("LINDEX", SENDERS, "-1");
+    }
+
+    /** Opens the queue as a new sender. After a failure, every later call tries that again. */
+    void open() {
+        locked(() -> sender);
+    }
+
+    private LocalClient client() {
+        return Objects.requireNonNull(connection);
+    }
+
+    /** Ends the previous sender at the last queued event. */
+    private void beginSender(String lastId) {
+        String previous = (String) client().execute("HGET", STATE, "sender");
+        String lastEnded = (String) client().execute("LINDEX", SENDERS, "-1");
         if (size > 0 && (lastEnded == null || Event.compareIds(lastId, lastIdOf(lastEnded)) > 0)) {
-            client.execute(
-                    "RPUSH", SENDERS, lastId + " " + (previous != null ? previous : Batch.ADOPTED + newSender()));
+            client().execute(
+                            "RPUSH",
+                            SENDERS,
+                            lastId + " " + (previous != null ? previous : Batch.ADOPTED + newSender()));
         }
-        client.execute("HSET", STATE, "sender", sender);
+        String next = newSender();
+        client().execute("HSET", STATE, "sender", next);
+        sender = next;
     }
 
     private static String newSender() {
@@ -96,9 +125,9 @@ final class EventQueue implements AutoCloseable {
     }
 
     private List<Event> page(String afterId, String lastId) {
-        Object reply = client.executeBytes(
-                words("XRANGE", EVENTS, "(" + afterId, lastId, "COUNT", Integer.toString(PAGE_EVENTS))
-                        .toArray(byte[][]::new));
+        Object reply = client().executeBytes(
+                        words("XRANGE", EVENTS, "(" + afterId, lastId, "COUNT", Integer.toString(PAGE_EVENTS))
+                                .toArray(byte[][]::new));
         List<Event> events = new ArrayList<>();
         for (Object entry : (List<?>) Objects.requireNonNull(reply)) {
             List<?> parts = (List<?>) entry;
@@ -133,7 +162,7 @@ final class EventQueue implements AutoCloseable {
                         + " bytes. Restore the link to " + settings.central() + ", or raise outboxLimit(..)");
             }
             try {
-                client.executeBytes(command.toArray(byte[][]::new));
+                client().executeBytes(command.toArray(byte[][]::new));
             } catch (RedisErrorException e) {
                 throw e.code().equals("OOM") ? full("The heap is nearly exhausted. Raise -Xmx") : e;
             }
@@ -158,11 +187,11 @@ final class EventQueue implements AutoCloseable {
             if (setSize(length()) == 0) {
                 return Optional.empty();
             }
-            String ended = (String) client.execute("LINDEX", SENDERS, "0");
+            String ended = (String) client().execute("LINDEX", SENDERS, "0");
             List<Event> events = oldest(ended == null ? "+" : lastIdOf(ended));
             while (ended != null && events.isEmpty()) { // a client of the node has deleted the events
-                client.execute("LPOP", SENDERS);
-                ended = (String) client.execute("LINDEX", SENDERS, "0");
+                client().execute("LPOP", SENDERS);
+                ended = (String) client().execute("LINDEX", SENDERS, "0");
                 events = oldest(ended == null ? "+" : lastIdOf(ended));
             }
             String owner = ended == null ? sender : ended.substring(ended.indexOf(' ') + 1);
@@ -174,11 +203,11 @@ final class EventQueue implements AutoCloseable {
     }
 
     private long length() {
-        return (Long) Objects.requireNonNull(client.execute("XLEN", EVENTS));
+        return (Long) Objects.requireNonNull(client().execute("XLEN", EVENTS));
     }
 
     private String state(String field) {
-        return Objects.toString(client.execute("HGET", STATE, field), "");
+        return Objects.toString(client().execute("HGET", STATE, field), "");
     }
 
     private List<Event> oldest(String lastId) {
@@ -204,14 +233,14 @@ final class EventQueue implements AutoCloseable {
     void remove(Batch batch, int count, Cursor cursor) {
         List<Event> events = batch.events().subList(0, count);
         locked(() -> {
-            String ended = (String) client.execute("LINDEX", SENDERS, "0");
+            String ended = (String) client().execute("LINDEX", SENDERS, "0");
             boolean endsSender = ended != null
                     && count > 0
                     && lastIdOf(ended).equals(events.get(count - 1).id());
             List<byte[]> command = words(
                     "EVAL", REMOVE, "3", EVENTS, STATE, SENDERS, batch.sender(), cursor.text(), endsSender ? "1" : "0");
             events.forEach(event -> command.add(Bytes.utf8(event.id())));
-            client.executeBytes(command.toArray(byte[][]::new));
+            client().executeBytes(command.toArray(byte[][]::new));
             for (Event event : events) {
                 lengthBytes = Math.max(0, lengthBytes - event.lengthBytes());
             }
@@ -226,21 +255,28 @@ final class EventQueue implements AutoCloseable {
         String replacement = newSender();
         locked(() -> {
             if (batch.isCurrent()) {
-                client.execute("HSET", STATE, "sender", replacement);
+                client().execute("HSET", STATE, "sender", replacement);
                 sender = replacement;
             } else {
-                String ended = (String) Objects.requireNonNull(client.execute("LINDEX", SENDERS, "0"));
-                client.execute("LSET", SENDERS, "0", lastIdOf(ended) + " " + replacement);
+                String ended = (String) Objects.requireNonNull(client().execute("LINDEX", SENDERS, "0"));
+                client().execute("LSET", SENDERS, "0", lastIdOf(ended) + " " + replacement);
             }
             return replacement;
         });
     }
 
-    /** Waits until the events that are queued now have been removed. Returns false after a timeout or a close. */
+    /** Waits until the events that are queued now have been removed. Returns false after a timeout, a close or damage. */
     boolean awaitRemoval(Duration timeout) throws InterruptedException {
         long leftNs = TimeUnit.NANOSECONDS.convert(timeout);
         lock.lockInterruptibly();
         try {
+            int losses = source.losses();
+            while (sender.isEmpty()) { // the number of events is unknown
+                if (closed || leftNs <= 0) {
+                    return false;
+                }
+                leftNs = removal.awaitNanos(leftNs);
+            }
             long target = removed + size;
             while (removed < target && size > 0) {
                 if (closed || leftNs <= 0) {
@@ -248,7 +284,7 @@ final class EventQueue implements AutoCloseable {
                 }
                 leftNs = removal.awaitNanos(leftNs);
             }
-            return true;
+            return losses == source.losses();
         } finally {
             lock.unlock();
         }
@@ -268,7 +304,7 @@ final class EventQueue implements AutoCloseable {
 
     private <T> T runOrMarkStale(Supplier<T> action) {
         try {
-            if (stale) {
+            if (stale || knownLosses != source.losses()) {
                 recover();
             }
             return action.get();
@@ -283,12 +319,24 @@ final class EventQueue implements AutoCloseable {
 
     /** Reconnects and reads what the disk holds. The node stops when its disk is full, and its supervisor restarts it. */
     private void recover() {
-        client.close();
-        client = node.client();
-        count();
-        sender = state("sender").isEmpty() ? sender : state("sender");
+        disconnect();
+        connection = source.node().client();
+        knownLosses = source.losses();
+        String lastId = count();
+        if (sender.isEmpty() || state("sender").isEmpty()) {
+            beginSender(lastId);
+        } else {
+            sender = state("sender");
+        }
         stale = false;
         removal.signalAll();
+    }
+
+    private void disconnect() {
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
     }
 
     @Override
@@ -297,7 +345,7 @@ final class EventQueue implements AutoCloseable {
         try {
             closed = true;
             removal.signalAll();
-            client.close();
+            disconnect();
         } finally {
             lock.unlock();
         }

@@ -177,6 +177,14 @@ final class Forwarder implements AutoCloseable {
         if (closed.getCount() == 0) {
             return;
         }
+        report(cause);
+        long delayMs = ThreadLocalRandom.current().nextLong(backoffMs / 2, backoffMs + 1);
+        backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
+        closed.await(delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Adds a failure to the health until a step succeeds. Other threads may call it before {@link #start}. */
+    void report(Throwable cause) {
         boolean isLocal = cause instanceof ClusterjarException;
         String reason = describe(cause);
         String message = isLocal ? reason : "The outbox cannot deliver to " + target + ": " + reason;
@@ -187,9 +195,6 @@ final class Forwarder implements AutoCloseable {
             monitor.warn(EdgeEvent.Type.OUTBOX, null, message + ". It keeps " + queue.size() + " events and retries");
             failure = kind;
         }
-        long delayMs = ThreadLocalRandom.current().nextLong(backoffMs / 2, backoffMs + 1);
-        backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
-        closed.await(delayMs, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the cause without a final full stop. */

@@ -1,19 +1,14 @@
 package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.ClusterNode;
-import io.clusterjar.Storage;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.OutboxFullException;
 import io.clusterjar.edge.internal.machine.Machine;
-import io.clusterjar.edge.internal.machine.MachineLauncher;
-import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 
 /** A running outbox: its queue, its forwarder, and their health and meters. Thread-safe. */
 public final class OutboxService implements AutoCloseable {
@@ -21,54 +16,45 @@ public final class OutboxService implements AutoCloseable {
     /** Keeps an event below the number of arguments that a Lua script can pass to a command. */
     public static final int MAX_EVENT_FIELDS = 1000;
 
-    private static final String DIRECTORY = "outbox";
     private static final String FULL = "outbox-full";
     private static final long PRIVATE_POLL_MS = 60_000;
     private static final long SHARED_POLL_MS = 200;
 
-    private final ClusterNode node;
+    private final EventQueue.NodeSource source;
     private final Monitor monitor;
     private final EventQueue queue;
     private final Forwarder forwarder;
     /** Whether the last event was refused. Guarded by {@code this}. */
     private boolean full;
 
-    private OutboxService(ClusterNode node, OutboxSettings settings, Monitor monitor, long pollMs) {
-        this.node = node;
+    private OutboxService(
+            EventQueue.NodeSource source, OutboxSettings settings, Monitor monitor, long pollMs, Runnable onDelivery) {
+        this.source = source;
         this.monitor = monitor;
-        queue = new EventQueue(node, settings);
-        forwarder = new Forwarder(queue, settings, monitor, pollMs, this::clearFull);
+        queue = new EventQueue(source, settings);
+        forwarder = new Forwarder(queue, settings, monitor, pollMs, () -> {
+            clearFull();
+            onDelivery.run();
+        });
         monitor.addGauge("outbox.depth", "events", "Events that wait for delivery", queue::size);
         monitor.addGauge("outbox.lost", "events", "Delivered events that the central server lost", forwarder::lost);
-        forwarder.start();
     }
 
     /**
      * Starts an outbox that closes with the machine. It has a node of its own, because the machine's nodes may be
-     * read-only or may not fsync each write. That node listens on loopback, with a password that is never revealed.
+     * read-only or may not fsync each write. If that node cannot start or write, the outbox reports it and retries.
      */
     public static OutboxService start(Machine machine, OutboxSettings settings) {
-        Path directory = machine.settings().directory().resolve(DIRECTORY);
-        MachineSettings own = new MachineSettings(
-                machine.name() + "-outbox",
-                directory,
-                Storage.directory(directory),
-                null,
-                0,
-                UUID.randomUUID().toString(),
-                null,
-                machine.settings().version(),
-                List.of(),
-                List.of(Map.entry("appendfsync", "always")),
-                List.of(),
-                null,
-                null,
-                List.of());
-        Machine storage = machine.closeLater(MachineLauncher.start(own));
-        storage.removeShutdownHook(); // the machine closes it, after the forwarder
-        machine.monitor().liveness().include(storage.monitor().liveness());
-        return machine.closeLater(
-                new OutboxService(storage.nodeHandles().get(0), settings, machine.monitor(), PRIVATE_POLL_MS));
+        OutboxStorage storage = machine.closeLater(new OutboxStorage(machine.settings(), machine.monitor()));
+        OutboxService service =
+                new OutboxService(storage, settings, machine.monitor(), PRIVATE_POLL_MS, storage::recheckDamage);
+        try {
+            service.queue.open();
+        } catch (ClusterjarException e) {
+            service.forwarder.report(e);
+        }
+        service.forwarder.start();
+        return machine.closeLater(service);
     }
 
     /**
@@ -76,7 +62,10 @@ public final class OutboxService implements AutoCloseable {
      * them. The node needs {@code appendfsync always}, and the caller closes it after the outbox.
      */
     public static OutboxService onSharedNode(ClusterNode node, OutboxSettings settings, Monitor monitor) {
-        return new OutboxService(node, settings, monitor, SHARED_POLL_MS);
+        OutboxService service = new OutboxService(() -> node, settings, monitor, SHARED_POLL_MS, () -> {});
+        service.queue.open();
+        service.forwarder.start();
+        return service;
     }
 
     /** Queues an event, given as names and values in turn. */
@@ -138,7 +127,7 @@ public final class OutboxService implements AutoCloseable {
 
     /** Returns the node that stores the events. */
     public ClusterNode node() {
-        return node;
+        return source.node();
     }
 
     @Override

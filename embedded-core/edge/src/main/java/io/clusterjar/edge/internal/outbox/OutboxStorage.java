@@ -1,0 +1,135 @@
+package io.clusterjar.edge.internal.outbox;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.ClusterjarException;
+import io.clusterjar.StartFailedException;
+import io.clusterjar.Storage;
+import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.machine.DamageReporter;
+import io.clusterjar.edge.internal.machine.Machine;
+import io.clusterjar.edge.internal.machine.MachineLauncher;
+import io.clusterjar.edge.internal.machine.MachineSettings;
+import io.clusterjar.edge.internal.monitor.Impact;
+import io.clusterjar.edge.internal.monitor.Monitor;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The private node of an outbox. It listens on loopback, with a password that is never revealed. It starts on first
+ * use, and a failed start is repeated by a later use. After damage it starts empty, and the health has a reason for as
+ * long as the damaged files exist. Thread-safe.
+ */
+final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
+    private static final String DIRECTORY = "outbox";
+    private static final String DAMAGED = "outbox-damaged";
+    private static final String SET_ASIDE = "damaged-";
+    /** The minimum time between two attempts to start the node. */
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final MachineSettings settings;
+    private final Monitor monitor;
+    private final Path nodeDirectory;
+    private final AtomicInteger losses = new AtomicInteger();
+    private volatile boolean damaged;
+
+    // Guarded by this.
+    private @Nullable Machine machine;
+    private @Nullable StartFailedException failure;
+    private long failedNs;
+
+    OutboxStorage(MachineSettings owner, Monitor monitor) {
+        this.monitor = monitor;
+        Path directory = owner.directory().resolve(DIRECTORY);
+        nodeDirectory = directory.resolve("node-1");
+        settings = new MachineSettings(
+                owner.name() + "-outbox",
+                directory,
+                Storage.directory(directory),
+                null,
+                0,
+                UUID.randomUUID().toString(),
+                null,
+                owner.version(),
+                List.of(),
+                List.of(Map.entry("appendfsync", "always")),
+                List.of(),
+                null,
+                null,
+                List.of());
+    }
+
+    @Override
+    public synchronized ClusterNode node() {
+        Machine running = machine;
+        return (running != null ? running : start()).nodeHandles().get(0);
+    }
+
+    private synchronized Machine start() {
+        if (failure != null && System.nanoTime() - failedNs < RETRY_NS) {
+            throw new ClusterjarException(String.valueOf(failure.getMessage()), failure);
+        }
+        Machine started;
+        try {
+            started = MachineLauncher.startContinuingAfterDamage(settings);
+        } catch (StartFailedException e) {
+            failure = e;
+            failedNs = System.nanoTime();
+            throw e;
+        }
+        machine = started;
+        started.removeShutdownHook(); // the owner closes it, after the forwarder
+        monitor.liveness().include(started.monitor().liveness());
+        if (hasDamagedFiles()) {
+            reportDamage();
+        }
+        DamageReporter.start(started, (node, report) -> {
+            losses.incrementAndGet();
+            reportDamage();
+            monitor.warn(EdgeEvent.Type.FILES_DAMAGED, DIRECTORY, report);
+        });
+        return started;
+    }
+
+    @Override
+    public int losses() {
+        return losses.get();
+    }
+
+    private boolean hasDamagedFiles() {
+        String[] names = nodeDirectory.toFile().list((directory, name) -> name.startsWith(SET_ASIDE));
+        return names == null || names.length > 0; // a directory that cannot be listed may still have them
+    }
+
+    private void reportDamage() {
+        monitor.setCondition(
+                DAMAGED,
+                Impact.DEGRADED,
+                "The outbox was damaged, and the events that it held are not delivered. They are in " + nodeDirectory
+                        + "/" + SET_ASIDE + "*. Move those directories away to accept that");
+        damaged = true;
+    }
+
+    /** Removes the reason from the health if an operator has removed the damaged files. */
+    void recheckDamage() {
+        int before = losses.get();
+        if (damaged && !hasDamagedFiles()) {
+            damaged = false;
+            monitor.clearCondition(DAMAGED);
+            if (losses.get() != before) {
+                reportDamage();
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (machine != null) {
+            machine.close();
+        }
+    }
+}
