@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.Fault;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.util.Bytes;
@@ -209,6 +210,21 @@ class AofChecksumsTest {
         assertRefuses(resized(files, INCREMENT, files.get(INCREMENT).length - 1), INCREMENT);
         edge.restartWith(files);
         assertKeysSurviveAnotherRestart(4);
+    }
+
+    @Test
+    void shouldOpenAnAofWithoutChecksumsOnAFullDisk() {
+        try (ProtectedNode old = withoutChecksums()) {
+            write(old);
+            edge.install(old.files());
+        }
+
+        Fault full = node.disk().full();
+        node.restart();
+        assertThat(node.execute("GET", "key2")).isEqualTo("value2");
+        full.close();
+
+        assertKeysSurviveAnotherRestart(3);
     }
 
     @Test

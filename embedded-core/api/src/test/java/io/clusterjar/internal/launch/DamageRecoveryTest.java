@@ -147,10 +147,10 @@ class DamageRecoveryTest {
         Map<String, byte[]> files = resized(intact, increment(1), 0);
         edge.install(files);
 
-        try (Fault full = node.disk().full()) {
-            assertThatThrownBy(node::restart).hasMessageContaining("No space left");
-            assertThat(edge.disk.list()).containsExactlyElementsOf(files.keySet());
-        }
+        Fault full = node.disk().full();
+        assertThatThrownBy(node::restart).hasMessageContaining("No space left");
+        assertThat(edge.disk.list()).containsExactlyElementsOf(files.keySet());
+        full.close();
         node.restart();
 
         assertThat(edge.pollReport()).contains(increment(1));

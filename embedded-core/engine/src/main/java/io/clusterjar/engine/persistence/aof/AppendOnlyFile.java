@@ -287,11 +287,27 @@ public final class AppendOnlyFile
         }
         loadedStamp = loader.stamp();
         int increments = files.manifest().increments().size();
-        writer.open(files.openIncrement(loadedStamp));
+        writer.open(openIncrement());
         closedBytes -= files.manifest().increments().size() == increments ? writer.writtenBytes() : 0;
         files.removeHistory();
         state = State.ON;
         scheduleCheck();
+    }
+
+    /** A machine without peers must start on a full disk, also if its AOF has no file with checksums yet. */
+    private Disk.Appender openIncrement() {
+        try {
+            return files.openIncrement(loadedStamp);
+        } catch (UncheckedIOException e) {
+            if (!config.protectsData()
+                    || config.siteCopies() > 0
+                    || files.manifest().increments().isEmpty()) {
+                throw e;
+            }
+            Disk.Appender unchecked = disk.append(files.fileOf(files.manifest().newestIncrement()));
+            env.log().warning("The AOF has no checksums until the next start or rewrite: " + e.getMessage());
+            return unchecked;
+        }
     }
 
     private void scheduleCheck() {
