@@ -341,6 +341,7 @@ public final class DeploymentSpec {
                 StartChecks.warnOfDroppedDirectives(resolved);
                 if (resolved.production()) {
                     realTime.useInProduction();
+                    StartChecks.resolveBindNames(resolved, realTime.names());
                 }
             }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {

@@ -3,19 +3,18 @@ package io.clusterjar.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.engine.port.net.Address;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -164,6 +163,19 @@ class EdgeClusterTest {
         assertThat(slotCount(edge)).isZero();
     }
 
+    @Test
+    void shouldStartWithoutWaitingWhenAMachineReturnsAloneAtTheAddressOfAnother() throws IOException {
+        form(2);
+        closeMachines();
+        machines.clear();
+        Collections.reverse(peers);
+
+        start(0, 2);
+
+        assertThat(machines.get(0).health().isLive()).isTrue();
+        assertThat(machines.get(0).machine().nodeHandles()).allMatch(ClusterNode::isRunning);
+    }
+
     private void assertRefused(Consumer<EdgeRedisBuilder> change, String message) {
         assertThatThrownBy(() -> {
                     EdgeRedisBuilder builder = EdgeRedis.builder(directory);
@@ -223,22 +235,7 @@ class EdgeClusterTest {
         }
     }
 
-    /** Returns an address whose two client ports and two bus ports are free, below the ephemeral ports. */
     private String freePeer() throws IOException {
-        for (int tries = 1; ; tries++) {
-            int port = 20_000 + 2 * new Random().nextInt(1300);
-            try {
-                for (int offset : new int[] {0, 1, 10_000, 10_001}) {
-                    new ServerSocket(port + offset, 1, InetAddress.getLoopbackAddress()).close();
-                }
-                if (!peers.contains("127.0.0.1:" + port)) {
-                    return "127.0.0.1:" + port;
-                }
-            } catch (IOException inUse) {
-                if (tries == 100) {
-                    throw inUse;
-                }
-            }
-        }
+        return FreePeers.next(peers).toString();
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BackgroundTasks {
     private static final Logger LOG = LazyLogger.of(BackgroundTasks.class);
-    private static final int MAX_THREADS = 8;
+    static final int MAX_THREADS = 8;
 
     private final String threadName;
     private final Fifo<Runnable> queue = new Fifo<>();

@@ -110,11 +110,21 @@ final class HostNet implements Net {
 
     @Override
     public Binding listen(Listener requested, StreamAcceptor acceptor) {
+        return listen(requested, acceptor, false);
+    }
+
+    @Override
+    public Binding listenWhenAssigned(Listener requested, StreamAcceptor acceptor) {
+        return listen(requested, acceptor, runtime.isProduction());
+    }
+
+    private Binding listen(Listener requested, StreamAcceptor acceptor, boolean mayWait) {
         requireAlive();
         boolean virtualOnly = requested.transport() == Transport.VIRTUAL
                 || requested.plane() == StreamPlane.BUS && !runtime.hasOpenBus();
-        OpenListener listener =
-                !virtualOnly && loop.poller != null ? openReal(requested, acceptor) : openVirtual(requested, acceptor);
+        OpenListener listener = !virtualOnly && loop.poller != null
+                ? openReal(requested, acceptor, mayWait)
+                : openVirtual(requested, acceptor);
         listeners.add(listener);
         for (ViewPorts view : runtime.views().values()) {
             openFor(view, listener);
@@ -165,7 +175,7 @@ final class HostNet implements Net {
         return new OpenListener(address, requested.plane(), register(address, acceptor), acceptor);
     }
 
-    private OpenListener openReal(Listener requested, StreamAcceptor plainAcceptor) {
+    private OpenListener openReal(Listener requested, StreamAcceptor plainAcceptor, boolean mayWait) {
         StreamAcceptor secured =
                 requested.transport() == Transport.TLS ? stream -> tls().accept(stream, plainAcceptor) : plainAcceptor;
         boolean bus = requested.plane() == StreamPlane.BUS;
@@ -175,7 +185,17 @@ final class HostNet implements Net {
                     runtime.onExternalPeer(stream.remote());
                     return secured.onAccept(stream);
                 };
-        ServerSocketChannel bound = runtime.ports().bind(requested.address(), !bus && runtime.hasOpenBus());
+        Address at = requested.address();
+        ServerSocketChannel bound;
+        try {
+            at = runtime.isProduction() ? DeferredBind.withIp(runtime.names(), at) : at;
+            bound = runtime.ports().bind(at, !bus && runtime.hasOpenBus());
+        } catch (UncheckedIOException e) {
+            if (!mayWait || !DeferredBind.isUnassigned(runtime.names(), at)) {
+                throw e;
+            }
+            return openLater(requested, plainAcceptor, acceptor);
+        }
         Address address = requested.address().withPort(bound.socket().getLocalPort());
         ListenerRegistry.Entry registered;
         try {
@@ -185,15 +205,22 @@ final class HostNet implements Net {
             throw e;
         }
         OpenListener listener = new OpenListener(address, requested.plane(), registered, acceptor);
-        listener.sockets.add(new SocketListener(
-                runtime.network(),
-                host,
-                address,
-                bound,
-                bus ? ExternalEndpoint.ENDPOINT : ViewPorts.DEFAULT_ENDPOINT,
-                AddressMapper.IDENTITY,
-                requested.plane(),
-                acceptor));
+        listener.accept(at.withPort(address.port()), bound);
+        return listener;
+    }
+
+    /** Opens a listener that only the nodes of this runtime can reach until the machine has its address. */
+    private OpenListener openLater(Listener requested, StreamAcceptor plainAcceptor, StreamAcceptor acceptor) {
+        Address address = requested.address();
+        if (address.port() == 0) {
+            ServerSocketChannel free = runtime.ports().bind(new Address(DEFAULT_HOST, 0), false);
+            address = address.withPort(free.socket().getLocalPort());
+            Closeables.close(free);
+        }
+        OpenListener listener =
+                new OpenListener(address, requested.plane(), register(address, plainAcceptor), acceptor);
+        listener.deferred = new DeferredBind(
+                host, address, ip -> listener.accept(ip, runtime.ports().bind(ip, false)));
         return listener;
     }
 
@@ -314,6 +341,7 @@ final class HostNet implements Net {
         private final StreamAcceptor acceptor;
         private final StreamPlane plane;
         private final List<SocketListener> sockets = new ArrayList<>();
+        private @Nullable DeferredBind deferred;
 
         OpenListener(Address address, StreamPlane plane, ListenerRegistry.Entry registered, StreamAcceptor acceptor) {
             this.address = address;
@@ -333,7 +361,16 @@ final class HostNet implements Net {
             releasePorts();
         }
 
+        void accept(Address at, ServerSocketChannel bound) {
+            String peer = plane == StreamPlane.BUS ? ExternalEndpoint.ENDPOINT : ViewPorts.DEFAULT_ENDPOINT;
+            sockets.add(new SocketListener(
+                    runtime.network(), host, at, bound, peer, AddressMapper.IDENTITY, plane, acceptor));
+        }
+
         private void closeSockets() {
+            if (deferred != null) {
+                deferred.cancel();
+            }
             registered.close();
             for (SocketListener socket : sockets) {
                 socket.close();

@@ -10,6 +10,7 @@ import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.util.Fifo;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
+import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.os.SocketOwner;
 import io.clusterjar.runtime.os.SocketStream;
 import io.clusterjar.runtime.tcp.Poller;
@@ -192,6 +193,11 @@ public final class NodeHost implements SocketOwner {
     @Override
     public @Nullable String endpointOfSource(String sourceHost) {
         return runtime.endpointOfSource(sourceHost);
+    }
+
+    @Override
+    public @Nullable NameResolver names() {
+        return runtime.isProduction() ? runtime.names() : null;
     }
 
     NodeRuntime runtime() {

@@ -9,6 +9,7 @@ import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.TimeLimits;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.os.PortAllocator;
 import io.clusterjar.runtime.tls.TlsContexts;
 import io.clusterjar.runtime.virtualnet.ListenerRegistry;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -41,6 +43,9 @@ public abstract class NodeRuntime implements AutoCloseable {
 
     /** The skippable components that belong to no node. */
     final SkippableParts services = new SkippableParts();
+
+    /** The listeners that wait for their address. */
+    final List<DeferredBind> deferredBinds = new CopyOnWriteArrayList<>();
 
     private final long seed;
     private final ClusterTime time;
@@ -119,6 +124,19 @@ public abstract class NodeRuntime implements AutoCloseable {
     /** Returns the endpoint registered for a source address, or null. */
     final @Nullable String endpointOfSource(String host) {
         return sourceEndpoints.get(host);
+    }
+
+    /** Returns the resolver for host names, which closes with the runtime. */
+    public abstract NameResolver names();
+
+    /** Returns true on an edge machine, where the loops wait neither for a name nor for an address to bind. */
+    boolean isProduction() {
+        return false;
+    }
+
+    /** Describes why listeners are not bound yet. Thread-safe, and never waits for a loop. */
+    public final List<String> bindProblems() {
+        return deferredBinds.stream().map(DeferredBind::problem).distinct().toList();
     }
 
     /** Returns the name of the deployment for log lines. */

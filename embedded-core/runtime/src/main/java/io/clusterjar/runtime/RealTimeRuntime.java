@@ -5,6 +5,7 @@ import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
+import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.tcp.Poller;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -52,7 +53,9 @@ public final class RealTimeRuntime extends NodeRuntime {
     private final String name;
     private final HeapBudget heap;
     private final CountDownLatch terminated = new CountDownLatch(1);
+    private final RuntimeNames names;
     private volatile @Nullable ClassPreloader preloader;
+    private volatile boolean production;
 
     /**
      * Starts the loops.
@@ -77,6 +80,7 @@ public final class RealTimeRuntime extends NodeRuntime {
         }
         this.name = name;
         backgroundTasks = new BackgroundTasks("clusterjar-" + name + "-disk");
+        names = new RuntimeNames(name);
         heap = new HeapBudget(new Consumer<>() {
             @Override
             public void accept(Runnable task) {
@@ -136,8 +140,19 @@ public final class RealTimeRuntime extends NodeRuntime {
         return this;
     }
 
+    @Override
+    public NameResolver names() {
+        return names.get();
+    }
+
+    @Override
+    boolean isProduction() {
+        return production;
+    }
+
     /** Lets the nodes notice stalls as a server does, and stops them from calling {@link System#gc()}. */
     public void useInProduction() {
+        production = true;
         heap.avoidSystemGc();
         time().exposeStallsAfter(Duration.ZERO);
     }
@@ -495,5 +510,6 @@ public final class RealTimeRuntime extends NodeRuntime {
         if (clients != null) {
             clients.close();
         }
+        names.close(); // last, because it waits for a look-up that is in progress
     }
 }

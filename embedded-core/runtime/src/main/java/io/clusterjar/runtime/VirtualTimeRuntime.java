@@ -5,6 +5,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.util.CleanupSteps;
+import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.simthread.SimThreadRuntime;
 import io.clusterjar.runtime.simthread.SimThreads;
 import io.clusterjar.runtime.simthread.VirtualClient;
@@ -42,6 +43,7 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     private final SimThreads threads = new SimThreads(new ThreadRuntime());
     private final Map<String, VirtualClient> clients = new LinkedHashMap<>();
     private boolean evaluating;
+    private @Nullable NameResolver names;
     private volatile boolean closed;
 
     public VirtualTimeRuntime(long seed) {
@@ -188,6 +190,15 @@ public final class VirtualTimeRuntime extends NodeRuntime {
     @Override
     List<EventLoop> loops() {
         return loops;
+    }
+
+    /** Returns a resolver for which no name exists, because virtual time must not depend on the machine. */
+    @Override
+    public NameResolver names() {
+        if (names == null) {
+            names = new NameResolver((name, onAnswer) -> onAnswer.accept(List.of()), time().nowNsSupplier());
+        }
+        return names;
     }
 
     @Override

@@ -107,10 +107,15 @@ public final class SocketConnection implements AutoCloseable {
 
     /** Connects and authenticates, with a custom timeout. */
     public SocketConnection(String host, int port, Options options, Watchdog watchdog) throws IOException {
+        this(host, host, port, options, watchdog);
+    }
+
+    /** Connects to {@code ip} without a look-up, and authenticates. TLS uses the name {@code host}. */
+    public SocketConnection(String host, String ip, int port, Options options, Watchdog watchdog) throws IOException {
         this.maxReplyBytes = options.maxReplyBytes();
         this.watchdog = watchdog;
         try {
-            plain.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MS);
+            plain.connect(new InetSocketAddress(ip, port), CONNECT_TIMEOUT_MS);
             plain.setTcpNoDelay(true);
             setTimeout(options.timeoutMs());
             if (options.tls() != null) {

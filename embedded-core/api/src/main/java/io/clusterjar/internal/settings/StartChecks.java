@@ -10,7 +10,9 @@ import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.launch.HostFiles;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.tls.PeerLink;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,6 +44,21 @@ public final class StartChecks {
                             Level.WARNING,
                             launch.name() + ": not applied: " + directive
                                     + ". To run with replicaof and bind, use the artifact clusterjar-edge");
+        }
+    }
+
+    /** Looks up the host names in {@code bind} on the starting thread, because the event loop must not wait for them. */
+    public static void resolveBindNames(LaunchSpec launch, NameResolver names) {
+        for (String entry :
+                launch.definitions().get(0).config().text(ConfigKey.BIND).split(" ")) {
+            String host = entry.startsWith("-") ? entry.substring(1) : entry;
+            try {
+                if (!host.isEmpty() && !host.contains("*")) {
+                    names.await(host, NameResolver.TIMEOUT_MS);
+                }
+            } catch (IOException e) {
+                LazyLogger.of(StartChecks.class).log(Level.WARNING, launch.name() + ": bind: " + e.getMessage());
+            }
         }
     }
 

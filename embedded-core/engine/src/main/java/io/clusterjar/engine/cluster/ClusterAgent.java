@@ -184,7 +184,7 @@ public final class ClusterAgent implements ConfigListener, Net.StreamAcceptor {
         try {
             for (String host : hosts) {
                 Listener endpoint = Listener.ofBus(new Address(host, busAddress.port()), tls);
-                listeners.add(net.listen(endpoint, this));
+                listeners.add(net.listenWhenAssigned(endpoint, this));
                 busAddress = busAddress.withPort(listeners.get(0).address().port());
             }
         } catch (UncheckedIOException e) {

@@ -102,7 +102,9 @@ public final class ClientListeners implements ConfigListener {
         } else {
             initialAddress = plain.openInitial(at);
             if (config.integer(ConfigKey.TLS_PORT) != 0) {
-                BindAddress.of(config).forEach(tls::open);
+                for (BindAddress each : BindAddress.of(config)) {
+                    tls.open(each, !each.optional());
+                }
             }
         }
         address = initialAddress;
@@ -273,45 +275,46 @@ public final class ClientListeners implements ConfigListener {
             if (interfaces.size() > 1) {
                 interfaces.sort(Comparator.comparing(BindAddress::optional)); // the first listener must not fail
             }
-            Net.Binding first = listenAsConfigured(new Address(interfaces.get(0).host(), at.port()));
+            Net.Binding first = listenAsConfigured(new Address(interfaces.get(0).host(), at.port()), true);
             open.put(first.address(), first);
             port = first.address().port();
             config.set(portKey, port);
             for (int i = 1; i < interfaces.size(); i++) {
-                open(interfaces.get(i));
+                open(interfaces.get(i), !interfaces.get(i).optional());
             }
             return at.withPort(port);
         }
 
-        private Net.Binding listen(Address at) {
-            return net.listen(
-                    transport == Transport.TLS ? Listener.ofTlsClients(at) : Listener.ofClients(at), acceptor);
+        /** Opens a listener. With {@code mayWait}, it uses {@link Net#listenWhenAssigned}. */
+        private Net.Binding listen(Address at, boolean mayWait) {
+            Listener listener = transport == Transport.TLS ? Listener.ofTlsClients(at) : Listener.ofClients(at);
+            return mayWait ? net.listenWhenAssigned(listener, acceptor) : net.listen(listener, acceptor);
         }
 
         /**
          * Java cannot restrict an IPv6 socket to IPv6, so the two wildcards cannot share a port. If {@code bind} names
          * both, one socket on the IPv6 wildcard serves both protocols.
          */
-        private Net.Binding listenAsConfigured(Address at) {
+        private Net.Binding listenAsConfigured(Address at, boolean mayWait) {
             if (at.host().equals(ALL_IPV4)
                     && BindAddress.of(config).stream()
                             .anyMatch(other -> other.host().equals(ALL_IPV6))) {
                 try {
-                    return listen(new Address(ALL_IPV6, at.port()));
+                    return listen(new Address(ALL_IPV6, at.port()), false);
                 } catch (UncheckedIOException e) {
-                    return listen(at); // this machine has no IPv6, or the port is taken and this fails as well
+                    return listen(at, false); // this machine has no IPv6, or the port is taken and this fails as well
                 }
             }
-            return listen(at);
+            return listen(at, mayWait);
         }
 
-        void open(BindAddress at) {
+        void open(BindAddress at, boolean mayWait) {
             port = config.integer(portKey);
             if (at.isWildcard() && open.keySet().stream().anyMatch(Address::isWildcard)) {
                 return; // the first wildcard covers both protocols
             }
             try {
-                Net.Binding listener = listenAsConfigured(new Address(at.host(), port));
+                Net.Binding listener = listenAsConfigured(new Address(at.host(), port), mayWait);
                 open.put(listener.address(), listener);
             } catch (UncheckedIOException e) {
                 if (!at.optional()) {
@@ -329,7 +332,7 @@ public final class ClientListeners implements ConfigListener {
 
         void listenAt(Collection<Address> addresses) {
             close();
-            addresses.forEach(at -> open.put(at, listen(at)));
+            addresses.forEach(at -> open.put(at, listen(at, true)));
         }
 
         /** Rebinds to match the configuration. On failure, restores the previous listeners and returns false. */
@@ -345,7 +348,7 @@ public final class ClientListeners implements ConfigListener {
             port = requested;
             try {
                 if (requested != 0) {
-                    BindAddress.of(config).forEach(this::open);
+                    BindAddress.of(config).forEach(each -> open(each, false));
                 }
             } catch (UncheckedIOException e) {
                 if (requested == before) {

@@ -1,6 +1,5 @@
 package io.clusterjar.runtime.os;
 
-import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.runtime.tcp.Poller;
@@ -22,10 +21,17 @@ final class PendingConnect {
 
     private final ByteArrayOutputStream buffered = new ByteArrayOutputStream(0);
     private final Timers.Timer deadline;
+    private final NetworkLoop loop;
+    private Timers.@Nullable Timer nextPoll;
+
+    /** The host to connect to, or null if its name does not resolve. */
+    private @Nullable String host;
+
     private long startNs;
 
     /** Starts the connect timeout, in base time. */
     PendingConnect(NetworkLoop loop, long timeoutNs, Runnable onTimeout) {
+        this.loop = loop;
         deadline = loop.schedule(loop.nowNs() + timeoutNs, onTimeout);
     }
 
@@ -37,10 +43,33 @@ final class PendingConnect {
         return buffered.size();
     }
 
+    /**
+     * Chooses the host for {@link #connect}. Returns false, and calls {@code retry} later, while its name is looked up.
+     *
+     * @param names null to let {@link #connect} block for the look-up
+     */
+    boolean resolve(@Nullable NameResolver names, String name, Runnable retry) {
+        if (names == null) {
+            host = name;
+            return true;
+        }
+        Timers.cancel(nextPoll);
+        NameResolver.Answer answer = names.resolve(name);
+        if (answer.isPending()) {
+            nextPoll = loop.schedule(loop.nowNs() + NameResolver.POLL_MS * 1_000_000, retry);
+            return false;
+        }
+        host = answer.addresses().isEmpty() ? null : answer.addresses().get(0);
+        return true;
+    }
+
     /** Opens the socket and queues the buffered data. Returns null if the connect fails immediately. */
     @Nullable
-    TcpConnection connect(Poller poller, Address to, TcpConnection.Handler handler) {
-        InetSocketAddress target = new InetSocketAddress(to.host(), to.port());
+    TcpConnection connect(Poller poller, int port, TcpConnection.Handler handler) {
+        if (host == null) {
+            return null;
+        }
+        InetSocketAddress target = new InetSocketAddress(host, port);
         startNs = System.nanoTime();
         try {
             TcpConnection connection = TcpConnection.connect(poller, target, handler);
@@ -59,5 +88,6 @@ final class PendingConnect {
 
     void cancelTimeout() {
         deadline.cancel();
+        Timers.cancel(nextPoll);
     }
 }

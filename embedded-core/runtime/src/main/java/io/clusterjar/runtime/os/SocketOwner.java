@@ -12,6 +12,10 @@ public interface SocketOwner extends StreamOwner {
     @Nullable
     String endpointOfSource(String host);
 
+    /** Returns the resolver for outgoing connections, or null if the loop resolves names itself, as Redis does. */
+    @Nullable
+    NameResolver names();
+
     boolean isAlive();
 
     /** Returns true if the node is paused or asleep. */

@@ -152,7 +152,10 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
         if (!refused && (in.isCut() || out.isCut())) {
             return;
         }
-        connection = refused ? null : pendingConnect.connect(host.poller(), remote(), this);
+        if (!refused && !pendingConnect.resolve(host.names(), remote().host(), this::connectIfLinkUp)) {
+            return;
+        }
+        connection = refused ? null : pendingConnect.connect(host.poller(), remote().port(), this);
         if (connection == null) {
             host.deliver(() -> terminate(CloseCause.REFUSED));
         } else {

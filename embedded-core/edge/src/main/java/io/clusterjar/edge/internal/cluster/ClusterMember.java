@@ -12,6 +12,8 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.internal.client.SocketConnection;
+import io.clusterjar.runtime.SystemNameService;
+import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.tls.TlsContexts;
 import java.io.IOException;
 import java.util.List;
@@ -44,7 +46,9 @@ public final class ClusterMember implements AutoCloseable {
         this.machine = machine;
         this.settings = settings;
         this.monitor = monitor;
-        accesses = shared ? () -> new SiteAccess(machine.nodes().get(0)) : () -> new SocketAccess(this::options);
+        accesses = shared
+                ? () -> new SiteAccess(machine.nodes().get(0))
+                : () -> new SocketAccess(machine.names(), this::options);
         access = accesses.get();
         driver = new ClusterDriver(settings, machine.nodes(), access, new ClusterReporter(monitor));
         thread = monitor.newThread("clusterjar-" + machine.name() + "-cluster", this::run);
@@ -158,7 +162,9 @@ public final class ClusterMember implements AutoCloseable {
         Address seed = new Address(member.host(), member.port());
         SocketConnection.Options options =
                 member.options((int) NodeAccess.REPLY_TIMEOUT.toMillis(), SocketAccess.MAX_REPLY_BYTES);
-        try (NodeAccess access = new SocketAccess(() -> options)) {
+        try (NameResolver names = new NameResolver(new SystemNameService("clusterjar-edge-names"), System::nanoTime);
+                NodeAccess access = new SocketAccess(names, () -> options)) {
+            names.await(seed.host(), NameResolver.TIMEOUT_MS);
             Marker marker = Marker.read(access, seed);
             if (marker == null) {
                 throw new IOException("it is not a machine of an edge cluster");

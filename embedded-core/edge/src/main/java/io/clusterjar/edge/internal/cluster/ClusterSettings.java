@@ -1,9 +1,6 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +16,9 @@ import java.util.regex.Pattern;
  */
 public record ClusterSettings(List<Address> peers, int machines, int replicas, int minReplicasToWrite) {
     public static final int MAX_MACHINES = 32;
+
+    /** The longest time that one observation waits for names. */
+    private static final long NAME_WAIT_MS = 500;
 
     private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[([0-9a-fA-F:.]+)]|([\\w.-]+)):(\\d{1,5})");
 
@@ -71,18 +71,20 @@ public record ClusterSettings(List<Address> peers, int machines, int replicas, i
     }
 
     /** Returns the addresses to which the peers resolve now, and adds a text to {@code missing} for each failure. */
-    Set<Address> resolve(List<String> missing) {
+    Set<Address> resolve(NodeAccess access, List<String> missing) throws InterruptedException {
+        List<List<String>> answers =
+                access.resolve(peers.stream().map(Address::host).toList(), NAME_WAIT_MS);
         Set<Address> resolved = new LinkedHashSet<>();
-        for (Address peer : peers) {
-            try {
-                InetAddress[] all = InetAddress.getAllByName(peer.host());
-                Arrays.stream(all)
-                        .filter(address -> address.getClass() == all[0].getClass()) // IPv4 or IPv6, not both
-                        .limit(peers.size() < machines ? MAX_MACHINES : 1)
-                        .forEach(address -> resolved.add(new Address(address.getHostAddress(), peer.port())));
-            } catch (UnknownHostException e) {
+        for (int i = 0; i < peers.size(); i++) {
+            Address peer = peers.get(i);
+            List<String> all = answers.get(i);
+            if (all.isEmpty()) {
                 missing.add(peer.host() + " does not resolve");
             }
+            all.stream()
+                    .filter(ip -> ip.contains(":") == all.get(0).contains(":")) // IPv4 or IPv6, not both
+                    .limit(peers.size() < machines ? MAX_MACHINES : 1)
+                    .forEach(ip -> resolved.add(new Address(ip, peer.port())));
         }
         return resolved;
     }

@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.cluster;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
+import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,6 +24,25 @@ interface NodeAccess extends AutoCloseable {
 
     static byte[][] utf8(List<String> words) {
         return words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new);
+    }
+
+    /** Returns what is known about a host name or an IP address, without waiting for a name server. */
+    NameResolver.Answer resolve(String host);
+
+    /**
+     * Returns the addresses of each host, or none if it does not resolve. Waits at most {@code limitMs} in total for
+     * look-ups, and then uses the last good answers.
+     */
+    default List<List<String>> resolve(List<String> hosts, long limitMs) throws InterruptedException {
+        long endMs = nowMs() + limitMs;
+        while (true) {
+            List<NameResolver.Answer> answers =
+                    hosts.stream().map(this::resolve).toList();
+            if (answers.stream().noneMatch(NameResolver.Answer::isPending) || nowMs() >= endMs) {
+                return answers.stream().map(NameResolver.Answer::addresses).toList();
+            }
+            sleep(NameResolver.POLL_MS);
+        }
     }
 
     /** Returns a monotonic time. */

@@ -48,7 +48,7 @@ final class Observer {
     Observation observe(@Nullable Address own) throws InterruptedException {
         List<String> missing = new ArrayList<>();
         Set<Address> addresses = new TreeSet<>(ORDER);
-        addresses.addAll(settings.resolve(missing));
+        addresses.addAll(settings.resolve(access, missing));
         addresses.addAll(added);
         if (missing.isEmpty() && addresses.size() < settings.machines()) {
             missing.add("the peers resolve to " + addresses.size() + " of " + settings.machines() + " machines");

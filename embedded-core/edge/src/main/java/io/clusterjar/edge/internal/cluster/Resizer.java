@@ -6,8 +6,8 @@ import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.process.ClusterNodesEntry;
+import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,7 +52,12 @@ final class Resizer {
     void run(Address peer, boolean add) {
         String failure = "Cannot " + (add ? "add" : "remove") + " the machine " + peer.toBracketedString() + ": ";
         try {
-            Address machine = new Address(InetAddress.getByName(peer.host()).getHostAddress(), peer.port());
+            List<String> ips = access.resolve(List.of(peer.host()), NameResolver.TIMEOUT_MS)
+                    .get(0);
+            if (ips.isEmpty()) {
+                throw new IOException(peer.host() + " does not resolve");
+            }
+            Address machine = new Address(ips.get(0), peer.port());
             if (add) {
                 add(machine);
             } else {

@@ -7,6 +7,7 @@ import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.runtime.VirtualTimeRuntime;
+import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.virtualnet.LinkId;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.io.IOException;
@@ -50,6 +51,11 @@ final class SiteAccess implements NodeAccess {
                         || !(network.isCutUntilHealed(new LinkId(origin.name(), target.name(), StreamPlane.CLIENT))
                                 || network.isCutUntilHealed(
                                         new LinkId(target.name(), origin.name(), StreamPlane.CLIENT))));
+    }
+
+    @Override
+    public NameResolver.Answer resolve(String host) {
+        return deployment.launcher().runtime().names().resolve(host);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.cluster;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
+import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -14,11 +15,13 @@ import java.util.function.Supplier;
 final class SocketAccess implements NodeAccess {
     static final int MAX_REPLY_BYTES = 64 << 20;
 
+    private final NameResolver names;
     private final Supplier<SocketConnection.Options> options;
     private final Map<Address, SocketConnection> connections = new HashMap<>();
 
     /** Asks for the options at each connection attempt, so that renewed certificates apply. */
-    SocketAccess(Supplier<SocketConnection.Options> options) {
+    SocketAccess(NameResolver names, Supplier<SocketConnection.Options> options) {
+        this.names = names;
         this.options = options;
     }
 
@@ -41,11 +44,18 @@ final class SocketAccess implements NodeAccess {
     }
 
     private SocketConnection connect(Address node) throws IOException {
+        String ip = names.await(node.host(), REPLY_TIMEOUT.toMillis());
         try {
-            return new SocketConnection(node.host(), node.port(), options.get());
+            return new SocketConnection(
+                    node.host(), ip, node.port(), options.get(), new SocketConnection.Watchdog() {});
         } catch (IllegalArgumentException unreadableCertificate) {
             throw new IOException(unreadableCertificate.getMessage(), unreadableCertificate);
         }
+    }
+
+    @Override
+    public NameResolver.Answer resolve(String host) {
+        return names.resolve(host);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.clusterjar.edge.internal.monitor.JmxBeans;
 import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.runtime.os.NameResolver;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
@@ -119,6 +120,11 @@ public final class Machine implements AutoCloseable {
 
     public Deployment deployment() {
         return Handles.deployment(handle);
+    }
+
+    /** Returns the resolver, which closes after the nodes. */
+    public NameResolver names() {
+        return deployment().launcher().runtime().names();
     }
 
     /** Returns the public handle of {@link #deployment()}. */

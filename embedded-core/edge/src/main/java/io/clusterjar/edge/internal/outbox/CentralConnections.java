@@ -5,6 +5,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.client.SocketTransport;
+import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.LinkedHashSet;
@@ -24,13 +25,18 @@ final class CentralConnections extends SocketTransport<Address> {
 
     private static final int MAX_SILENCES = 300;
 
+    /** The longest wait for the address of a name, which also delays closing. The next attempt uses a later answer. */
+    private static final long NAME_TIMEOUT_MS = 2000;
+
+    private final NameResolver names;
     private final UpstreamSettings central;
     private final Address configured;
     private final Map<Address, SocketConnection> latest = new ConcurrentHashMap<>();
     private List<Address> seeds;
     private volatile boolean aborted;
 
-    CentralConnections(UpstreamSettings central) {
+    CentralConnections(UpstreamSettings central, NameResolver names) {
+        this.names = names;
         this.central = central;
         central.options(SILENCE_MS, MAX_REPLY_BYTES); // a bad TLS file fails the start
         configured = new Address(central.host(), central.port());
@@ -39,8 +45,9 @@ final class CentralConnections extends SocketTransport<Address> {
 
     @Override
     protected SocketConnection connect(Address node) throws IOException {
+        String ip = names.await(node.host(), NAME_TIMEOUT_MS);
         SocketConnection connection = new SocketConnection(
-                node.host(), node.port(), central.options(SILENCE_MS, MAX_REPLY_BYTES), new Timeout());
+                node.host(), ip, node.port(), central.options(SILENCE_MS, MAX_REPLY_BYTES), new Timeout());
         latest.put(node, connection);
         if (aborted) {
             connection.close();

@@ -5,6 +5,7 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.Route;
 import io.clusterjar.internal.client.RoutingClient;
+import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
 import java.util.List;
 
@@ -82,10 +83,10 @@ final class CentralStream {
     private Address node;
     private boolean knowsTopology;
 
-    CentralStream(OutboxSettings settings) {
+    CentralStream(OutboxSettings settings, NameResolver names) {
         this.settings = settings;
         cursorsKey = OutboxSettings.cursorsKey(settings.stream());
-        connections = new CentralConnections(settings.central());
+        connections = new CentralConnections(settings.central(), names);
         client = new RoutingClient<>(POLICY, connections);
         node = connections.seeds().get(0);
     }

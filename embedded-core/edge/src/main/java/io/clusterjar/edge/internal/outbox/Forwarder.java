@@ -5,6 +5,7 @@ import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.internal.monitor.EdgeThread;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -43,12 +44,18 @@ final class Forwarder implements AutoCloseable {
     private String copiedSender = "";
 
     /** Creates a forwarder that reads an empty queue again after {@link #wake()} or {@code pollMs}. */
-    Forwarder(EventQueue queue, OutboxSettings settings, Monitor monitor, long pollMs, Runnable onDelivery) {
+    Forwarder(
+            EventQueue queue,
+            OutboxSettings settings,
+            NameResolver names,
+            Monitor monitor,
+            long pollMs,
+            Runnable onDelivery) {
         this.queue = queue;
         this.monitor = monitor;
         this.pollMs = pollMs;
         this.onDelivery = onDelivery;
-        central = new CentralStream(settings);
+        central = new CentralStream(settings, names);
         certificates = new CertificateCheck(settings.central().tls(), monitor, System.nanoTime());
         target = settings.stream() + " on " + settings.central();
         thread = monitor.newThread("clusterjar-outbox", this::run);

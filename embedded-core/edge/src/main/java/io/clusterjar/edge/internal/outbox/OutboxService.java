@@ -2,11 +2,13 @@ package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.OutboxFullException;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.runtime.os.NameResolver;
 import java.time.Duration;
 import java.util.List;
 
@@ -28,11 +30,16 @@ public final class OutboxService implements AutoCloseable {
     private boolean full;
 
     private OutboxService(
-            EventQueue.NodeSource source, OutboxSettings settings, Monitor monitor, long pollMs, Runnable onDelivery) {
+            EventQueue.NodeSource source,
+            OutboxSettings settings,
+            NameResolver names,
+            Monitor monitor,
+            long pollMs,
+            Runnable onDelivery) {
         this.source = source;
         this.monitor = monitor;
         queue = new EventQueue(source, settings);
-        forwarder = new Forwarder(queue, settings, monitor, pollMs, () -> {
+        forwarder = new Forwarder(queue, settings, names, monitor, pollMs, () -> {
             clearFull();
             onDelivery.run();
         });
@@ -46,8 +53,8 @@ public final class OutboxService implements AutoCloseable {
      */
     public static OutboxService start(Machine machine, OutboxSettings settings) {
         OutboxStorage storage = machine.closeLater(new OutboxStorage(machine.settings(), machine.monitor()));
-        OutboxService service =
-                new OutboxService(storage, settings, machine.monitor(), PRIVATE_POLL_MS, storage::recheckDamage);
+        OutboxService service = new OutboxService(
+                storage, settings, machine.names(), machine.monitor(), PRIVATE_POLL_MS, storage::recheckDamage);
         try {
             service.queue.open();
         } catch (ClusterjarException e) {
@@ -62,7 +69,9 @@ public final class OutboxService implements AutoCloseable {
      * them. The node needs {@code appendfsync always}, and the caller closes it after the outbox.
      */
     public static OutboxService onSharedNode(ClusterNode node, OutboxSettings settings, Monitor monitor) {
-        OutboxService service = new OutboxService(() -> node, settings, monitor, SHARED_POLL_MS, () -> {});
+        NameResolver names =
+                Handles.server(node).deployment().launcher().runtime().names();
+        OutboxService service = new OutboxService(() -> node, settings, names, monitor, SHARED_POLL_MS, () -> {});
         service.queue.open();
         service.forwarder.start();
         return service;

@@ -11,6 +11,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.VirtualTimeRuntime;
+import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -198,6 +199,11 @@ final class SimulatedSite implements AutoCloseable {
                     throw new IOException("the machine has stopped");
                 }
                 return inner.call(node, timeout, command);
+            }
+
+            @Override
+            public NameResolver.Answer resolve(String host) {
+                return inner.resolve(host);
             }
 
             @Override

@@ -19,6 +19,14 @@ public interface Net {
     Binding listen(Listener listener, StreamAcceptor acceptor);
 
     /**
+     * Like {@link #listen}, but on an edge machine, an address that the machine does not have yet is bound as soon as it
+     * has.
+     */
+    default Binding listenWhenAssigned(Listener listener, StreamAcceptor acceptor) {
+        return listen(listener, acceptor);
+    }
+
+    /**
      * Accepts clients on a Unix domain socket. Both addresses of their streams are {@link Address#isUnixSocket() the
      * socket's path}.
      *
