@@ -106,7 +106,9 @@ public final class EdgeRedis implements AutoCloseable {
     /**
      * Gives a new machine of the cluster its share of the slots and replicas, and returns when they have moved. Start
      * that machine first, with peers that list it and the existing machines. Clients keep working meanwhile. Run one
-     * such call at a time. After a failure, call it again to continue.
+     * such call at a time. Once it has begun, the machines finish it by themselves, also after a power cut or after this
+     * call has failed. Call it again to wait for the end. The new machine gets the functions, cached scripts, Search
+     * indexes and ACL users of the cluster.
      *
      * @param peer the machine's {@code host:port}
      * @throws io.clusterjar.ClusterjarException if a machine is unreachable, or a stage takes over two minutes

@@ -1,5 +1,10 @@
 package io.clusterjar.engine.cluster;
 
+import io.clusterjar.engine.cluster.gossip.ClaimRules;
+import io.clusterjar.engine.core.Rejection;
+import io.clusterjar.engine.core.Request;
+import org.jspecify.annotations.Nullable;
+
 /** The cluster's side of the rules of an edge site. The defaults are the behaviour of Redis. */
 public interface ClusterGuard {
     /** Called when the data is loaded, before replication and gossip begin. */
@@ -15,6 +20,15 @@ public interface ClusterGuard {
 
     default boolean mayStandForElection() {
         return true;
+    }
+
+    default ClaimRules claimRules() {
+        return ClaimRules.REDIS;
+    }
+
+    /** Returns the rejection of a request for a slot, which this node would otherwise execute if {@code local}. */
+    default @Nullable Rejection checkSlot(Request request, int slot, boolean local) {
+        return null;
     }
 
     /** Returns false for a master that rejects clients although the cluster is up. */

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster;
 
 import io.clusterjar.engine.cluster.gossip.BusLink;
+import io.clusterjar.engine.cluster.gossip.ClaimRules;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -80,6 +81,11 @@ final class ClusterHost implements ClusterPorts {
     @Override
     public boolean mayStandForElection() {
         return guard.mayStandForElection();
+    }
+
+    @Override
+    public ClaimRules claimRules() {
+        return guard.claimRules();
     }
 
     @Override
@@ -241,7 +247,11 @@ final class ClusterHost implements ClusterPorts {
     @Override
     public void deleteAllData() {
         dataset.history().onFlushed();
-        dataset.clear();
+        if (env.config().siteCopies() > 0) {
+            dataset.flush(); // otherwise a restart would load the keys as those of an unfinished migration
+        } else {
+            dataset.clear();
+        }
         env.memory().onReleased();
     }
 
@@ -299,7 +309,8 @@ final class ClusterHost implements ClusterPorts {
     @Override
     public void reconcileSlotsWithData(ClusterState state) {
         KnownNode myself = state.myself();
-        if (!myself.isMaster() || !hasKeys()) {
+        boolean inSite = env.config().siteCopies() > 0;
+        if (!myself.isMaster() || !hasKeys() || (inSite && dataset.libraries().siteLibrary() != null)) {
             return;
         }
         for (int slot = 0; slot < Slots.COUNT; slot++) {
@@ -310,7 +321,7 @@ final class ClusterHost implements ClusterPorts {
             if (current == null) {
                 trace.log("I have keys for unassigned slot " + slot + ". Taking responsibility for it.");
                 state.assignSlot(slot, myself);
-            } else if (env.config().profile().has(ClusterFeature.DELETES_FOREIGN_KEYS)) {
+            } else if (!inSite && env.config().profile().has(ClusterFeature.DELETES_FOREIGN_KEYS)) {
                 trace.log("Deleting the keys of slot " + slot + ", which is assigned to another node");
                 deleteKeysInSlot(slot);
             } else {

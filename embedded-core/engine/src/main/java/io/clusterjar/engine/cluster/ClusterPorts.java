@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster;
 
 import io.clusterjar.engine.cluster.gossip.BusLink;
+import io.clusterjar.engine.cluster.gossip.ClaimRules;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.recording.Handover;
@@ -28,6 +29,10 @@ public interface ClusterPorts extends ClusterState.SlotListener {
     /** Returns false if this replica must not start an election by itself. */
     default boolean mayStandForElection() {
         return true;
+    }
+
+    default ClaimRules claimRules() {
+        return ClaimRules.REDIS;
     }
 
     /** Called when this replica has become a master, with its new config epoch. */

@@ -9,6 +9,7 @@ import io.clusterjar.engine.cluster.election.VoteRequest;
 import io.clusterjar.engine.cluster.election.Voter;
 import io.clusterjar.engine.cluster.gossip.BusLink;
 import io.clusterjar.engine.cluster.gossip.BusPacket;
+import io.clusterjar.engine.cluster.gossip.ClaimRules;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.ClusterTodo;
 import io.clusterjar.engine.cluster.gossip.GossipActions;
@@ -309,6 +310,11 @@ public final class ClusterStateMachine {
         @Override
         public boolean isReplicating() {
             return ports.isReplicating();
+        }
+
+        @Override
+        public ClaimRules claimRules() {
+            return ports.claimRules();
         }
 
         @Override

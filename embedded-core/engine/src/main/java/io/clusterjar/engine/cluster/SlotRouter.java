@@ -108,6 +108,10 @@ final class SlotRouter implements Redirects {
         }
         if (error == null && slot != NO_SLOT) {
             error = route(request, shardMessages);
+            Rejection moving = shardMessages ? null : agent.host().guard().checkSlot(request, slot, error == null);
+            if (moving != null) {
+                return moving;
+            }
         }
         return error == null ? null : Rejection.redirect(error);
     }

@@ -45,6 +45,16 @@ public enum InjectedBug {
     SITE_NEEDS_NO_WITNESS,
     /** A replica of an edge site follows a master with older data. */
     SITE_REPLACES_NEWER_DATA,
+    /** The source of a slot move keeps executing writes for the slots. */
+    SITE_MOVE_DOES_NOT_FREEZE,
+    /** The keys of a slot move are copied although a failover of the source can still undo the freeze. */
+    SITE_MOVE_COPIES_UNCOMMITTED,
+    /** The source of a slot move deletes its keys before a majority of the target's copies has them. */
+    SITE_MOVE_DELETES_UNCONFIRMED,
+    /** A node of a resized site gives up slots to any claim with a higher epoch, as in Redis. */
+    SITE_MOVE_OBEYS_GOSSIP,
+    /** A new master of a resized site serves the slots in its {@code nodes.conf}, instead of those in its data. */
+    SITE_MOVE_TRUSTS_NODES_CONF,
     /** A restarted node of an edge site takes part at once, although its disk may be outdated. */
     SITE_TRUSTS_A_RESTART
 }

@@ -31,6 +31,9 @@ public final class CommandTable {
     /** The commands that {@code rename-command} has not disabled. Null unless a command is renamed. */
     private @Nullable List<Command> enabled;
 
+    /** True on a node of an edge site, which propagates further commands by itself. */
+    private boolean inSite;
+
     private List<String> moduleCategories = List.of();
 
     private final ServerProfile profile;
@@ -117,7 +120,8 @@ public final class CommandTable {
         Command command = find(args);
         boolean migrates =
                 command == null && (args.is(0, "del") || args.is(0, "restore") || args.is(0, "restore-asking"));
-        return migrates ? findOriginal(args) : command;
+        boolean resizes = command == null && inSite && (args.is(0, "function") || args.is(0, "flushall"));
+        return migrates || resizes ? findOriginal(args) : command;
     }
 
     private @Nullable Command findOriginal(Args args) {
@@ -138,6 +142,7 @@ public final class CommandTable {
      *     of an imported directive
      */
     public void rename(ServerConfig config) {
+        inSite = config.siteCopies() > 0;
         List<CommandRename> renamings = config.commandRenames();
         List<String> locations = config.imported().origins().renames();
         if (renamings.isEmpty()) {

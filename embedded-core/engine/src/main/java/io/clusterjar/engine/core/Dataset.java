@@ -140,6 +140,20 @@ public final class Dataset {
         libraries.clear();
     }
 
+    /** Removes all keys and functions like {@link #clear}, and propagates that. */
+    public void flush() {
+        clear();
+        propagate(Args.of(Bytes.latin1("FLUSHALL")));
+        propagate(Args.of(Bytes.latin1("FUNCTION"), Bytes.latin1("FLUSH")));
+    }
+
+    /** Sends a command without keys to the replicas and the AOF now. No command may be suspended. */
+    public void propagate(Args command) {
+        env.stats().unsavedChanges++;
+        propagation.add(Propagation.NO_DATABASE, command);
+        propagation.end(false);
+    }
+
     /**
      * Replaces all keys and functions with previously loaded ones. Key listeners are notified, and the keys that
      * {@code waiting} clients are blocked on become ready if they now exist.

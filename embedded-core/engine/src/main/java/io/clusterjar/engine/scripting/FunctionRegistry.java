@@ -7,6 +7,7 @@ import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.LibraryHeader;
+import io.clusterjar.engine.store.SiteLibrary;
 import io.clusterjar.lua.ScriptSupervisor;
 import io.clusterjar.lua.library.MathLibrary;
 import java.util.ArrayList;
@@ -98,7 +99,13 @@ final class FunctionRegistry {
      */
     String load(byte[] source, boolean replace, boolean trusted) {
         String name = LibraryHeader.of(source).name();
-        if (!replace && sources.contains(name)) {
+        if (SiteLibrary.matches(source)) {
+            if (!trusted) {
+                throw new IllegalArgumentException("Library '" + name + "' is reserved");
+            }
+            sources.put(source);
+            return name;
+        } else if (!replace && sources.contains(name)) {
             throw new IllegalArgumentException("Library '" + name + "' already exists");
         }
         store(compile(source, sources, trusted));
@@ -139,7 +146,7 @@ final class FunctionRegistry {
 
     /** Deletes all libraries and discards their Lua state. */
     void flush() {
-        sources.clear();
+        sources.clearClientLibraries();
         compiler = null;
         recent = null;
     }
@@ -165,6 +172,9 @@ final class FunctionRegistry {
          * @throws IllegalArgumentException with Redis' message if it is rejected
          */
         void add(byte[] source) {
+            if (SiteLibrary.matches(source)) {
+                return; // a real server that has taken over a site includes it in its dump
+            }
             String name = LibraryHeader.of(source).name();
             if (staged.containsKey(name)) {
                 throw new IllegalArgumentException("Library '" + name + "' already exists");
@@ -186,7 +196,7 @@ final class FunctionRegistry {
          */
         void commit(RestorePolicy policy) {
             if (policy == RestorePolicy.FLUSH) {
-                sources.clear();
+                sources.clearClientLibraries();
             } else {
                 checkConflicts(policy == RestorePolicy.REPLACE);
             }

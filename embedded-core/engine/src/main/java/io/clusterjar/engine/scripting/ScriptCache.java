@@ -3,8 +3,10 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ final class ScriptCache {
 
     private static final int RECENT_SLOTS = 256;
 
-    private final Map<String, CompiledScript> scripts = new HashMap<>(); // Never iterated.
+    private final Map<String, CompiledScript> scripts = new HashMap<>(); // Iterated only for sorting.
     private final @Nullable CompiledScript[] recentByName = new CompiledScript[RECENT_SLOTS];
     private final @Nullable CompiledScript[] recentBySource = new CompiledScript[RECENT_SLOTS];
     /** The scripts that can be evicted, least recently used first. */
@@ -110,6 +112,14 @@ final class ScriptCache {
         if (!evictable.isEmpty()) {
             evictable.replace(script.name(), script);
         }
+    }
+
+    /** Returns the scripts that are never evicted and whose SHA-1 is above {@code name}, in that order. */
+    List<CompiledScript> pinnedAfter(String name) {
+        return scripts.values().stream()
+                .filter(script -> script.name().compareTo(name) > 0 && !evictable.containsKey(script.name()))
+                .sorted(Comparator.comparing(CompiledScript::name))
+                .toList();
     }
 
     void clear() {

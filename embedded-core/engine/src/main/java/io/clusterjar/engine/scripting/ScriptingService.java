@@ -14,7 +14,9 @@ import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.FunctionLibraries;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.lua.value.LuaString;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,25 @@ public final class ScriptingService implements CommandSource, FunctionLibraries.
             runtime = current;
         }
         return current;
+    }
+
+    /**
+     * Returns the SHA-1 and the source of the next scripts that {@code SCRIPT LOAD} or an {@code EVAL} without eviction
+     * has cached. The list ends with the script that reaches {@code limitBytes}.
+     */
+    public List<byte[]> scriptsAfter(String sha, int limitBytes) {
+        List<byte[]> pairs = new ArrayList<>();
+        long bytes = 0;
+        for (CompiledScript script :
+                runtime == null ? List.<CompiledScript>of() : runtime.cache().pinnedAfter(sha)) {
+            if (bytes >= limitBytes) {
+                break;
+            }
+            pairs.add(Bytes.latin1(script.name()));
+            pairs.add(script.source());
+            bytes += script.name().length() + script.source().length;
+        }
+        return pairs;
     }
 
     /** Returns true if a paused script has run for so long that other clients get {@code BUSY}. */

@@ -238,6 +238,15 @@ final class MasterRules {
                 && countStored(offset) >= quorum();
     }
 
+    /** Returns the same, but does not ask for more copies than the shard has members. */
+    boolean isCommitted(long offset) {
+        Term term = copy.term();
+        return active
+                && term != null
+                && Term.hasMajority(term.former(), stored(0), lost)
+                && Term.hasMajority(term.members(), stored(offset), lost);
+    }
+
     /** Returns the number of members that have fsynced the stream up to an offset. */
     int countStored(long offset) {
         Term term = copy.term();

@@ -2,6 +2,7 @@ package io.clusterjar.engine.site;
 
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.ClusterGuard;
+import io.clusterjar.engine.cluster.gossip.ClaimRules;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.command.CallOutcome;
@@ -10,10 +11,13 @@ import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.Rejection;
+import io.clusterjar.engine.core.Request;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
+import io.clusterjar.engine.scripting.ScriptingService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +31,19 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     private final ReplicaRules replica;
     private final Confirmations confirmations;
     private final ServingCheck serving;
+    private final SlotOwner slots;
+    private final SlotRequests slotRequests;
     private boolean started;
     private boolean held = true;
     private boolean wasReplica;
 
-    public SiteGuard(Engine engine, ClusterAgent cluster, Replication replication, AppendOnlyFile aof, Disk disk) {
+    public SiteGuard(
+            Engine engine,
+            ClusterAgent cluster,
+            Replication replication,
+            AppendOnlyFile aof,
+            Disk disk,
+            ScriptingService scripts) {
         this.engine = engine;
         this.cluster = cluster;
         this.replication = replication;
@@ -40,6 +52,9 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         replica = new ReplicaRules(engine, copy, replication, aof, this::id, () -> held);
         confirmations = new Confirmations(engine, replication, aof, master);
         serving = new ServingCheck(engine.conditions(), engine.execution().pauses());
+        slots = new SlotOwner(engine, cluster, copy, master);
+        slotRequests =
+                new SlotRequests(engine, cluster, replication, aof, scripts, copy, master, slots, new SlotRole());
         replication.commands().expectMasterId(() -> {
             KnownNode known = myself().master();
             return known == null ? null : known.id();
@@ -92,6 +107,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             master.tryToBegin();
         }
         if (master.isActive()) {
+            slots.onServing();
             serving.open();
         } else {
             serving.close(promoted);
@@ -102,6 +118,8 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     public void onCron() {
         master.onTick();
         serving.onTick();
+        slots.onTick();
+        slotRequests.onTick();
         if (!engine.execution().isSuspended()) { // the AOF lacks the writes of a running script
             update(false);
             master.advance();
@@ -124,6 +142,31 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     @Override
     public boolean isServing() {
         return serving.isOpen();
+    }
+
+    @Override
+    public ClaimRules claimRules() {
+        return slots;
+    }
+
+    @Override
+    public @Nullable Rejection checkSlot(Request request, int slot, boolean local) {
+        return slots.check(request, slot, local);
+    }
+
+    private final class SlotRole implements SlotRequests.Role {
+        @Override
+        public void leaveShard() {
+            onShardLeft();
+            update(false);
+        }
+
+        @Override
+        public void beginShard() {
+            master.propose(id(), myself().configEpoch());
+            master.tryToBegin();
+            update(false);
+        }
     }
 
     // ---- replication events
@@ -169,11 +212,13 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             master.advance();
         }
         confirmations.check();
+        slotRequests.check();
     }
 
     @Override
     public void onFsynced() {
         confirmations.check();
+        slotRequests.check();
         replica.onFsynced();
     }
 
@@ -181,7 +226,8 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
 
     @Override
     public @Nullable CallOutcome run(EngineCall call) {
-        if (call.args().count() != 3 || !call.args().is(1, SiteRequest.OPTION)) {
+        boolean movesSlots = call.args().count() >= 3 && call.args().is(1, SlotRequest.OPTION);
+        if (!movesSlots && (call.args().count() != 3 || !call.args().is(1, SiteRequest.OPTION))) {
             return null;
         } else if (!started || replication.isLoading()) {
             throw new CommandError("LOADING Redis is loading the dataset in memory");
@@ -191,7 +237,10 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         }
         String[] words = call.args().text(2).split(" ", -1);
         try {
-            return run(call, SiteRequest.valueOf(words[0]), List.of(words).subList(1, words.length));
+            List<String> arguments = List.of(words).subList(1, words.length);
+            return movesSlots
+                    ? slotRequests.run(call, SlotRequest.valueOf(words[0]), arguments)
+                    : run(call, SiteRequest.valueOf(words[0]), arguments);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw CommandError.syntax();
         }
@@ -201,7 +250,9 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         switch (request) {
             case STATUS -> {
                 update(false);
-                return call.reply().status(master.status(state()).toString());
+                String field =
+                        arguments.contains(SlotStatus.ARGUMENT) ? slots.status().toString() : "";
+                return call.reply().status(master.status(state()) + field);
             }
             case FOLLOW -> {
                 return follow(call, arguments);

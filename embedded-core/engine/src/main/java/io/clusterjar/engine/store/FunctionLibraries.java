@@ -62,6 +62,9 @@ public final class FunctionLibraries {
     /** Null if sources are stored without compiling them. */
     private @Nullable Compiler compiler;
 
+    /** The {@link SiteLibrary}, which only snapshots include. */
+    private byte @Nullable [] siteLibrary;
+
     private long generation;
     private int functionCount;
     private long sizeBytes;
@@ -78,6 +81,10 @@ public final class FunctionLibraries {
      *     fails
      */
     public void put(byte[] source) {
+        if (SiteLibrary.matches(source)) {
+            siteLibrary = source;
+            return;
+        }
         String name = LibraryHeader.of(source).name();
         put(name, compiler == null ? new UncompiledLibrary(source) : compiler.compile(source, this));
     }
@@ -125,6 +132,7 @@ public final class FunctionLibraries {
     public void replaceWith(FunctionLibraries other) {
         clear();
         other.libraries.forEach(this::put);
+        siteLibrary = other.siteLibrary;
     }
 
     /** Removes a library. Returns true if it existed. */
@@ -135,6 +143,12 @@ public final class FunctionLibraries {
     }
 
     public void clear() {
+        clearClientLibraries();
+        siteLibrary = null;
+    }
+
+    /** Removes all libraries but the {@link SiteLibrary}. */
+    public void clearClientLibraries() {
         libraries.clear();
         owners.clear();
         functionCount = 0;
@@ -147,8 +161,21 @@ public final class FunctionLibraries {
         return Collections.unmodifiableCollection(libraries.values());
     }
 
-    /** Returns all sources in insertion order. */
+    public byte @Nullable [] siteLibrary() {
+        return siteLibrary;
+    }
+
+    /** Returns the sources that a snapshot of this node stores. */
     public List<byte[]> sources() {
+        List<byte[]> sources = clientSources();
+        if (siteLibrary != null) {
+            sources.add(siteLibrary);
+        }
+        return sources;
+    }
+
+    /** Returns the sources that clients have loaded, in insertion order. */
+    public List<byte[]> clientSources() {
         List<byte[]> sources = new ArrayList<>();
         for (Library library : libraries.values()) {
             sources.add(library.source());

@@ -44,6 +44,7 @@ final class ClusterDriver {
     private final Listener listener;
     private final Observer observer;
     private final long nodeTimeoutMs;
+    private final ResizeDriver resizes;
     /** The time before which a step is not repeated. */
     private final Map<String, Long> retryAtMs = new HashMap<>();
     /** The time from which every plan has contained a step. */
@@ -62,6 +63,7 @@ final class ClusterDriver {
         this.listener = listener;
         observer = new Observer(settings, access);
         nodeTimeoutMs = Long.parseLong(nodes.get(0).managedNode().initialParameter("cluster-node-timeout"));
+        resizes = new ResizeDriver(settings, access, nodeTimeoutMs);
     }
 
     /** Runs one round, and returns the time until the next. */
@@ -78,13 +80,16 @@ final class ClusterDriver {
                         + (seen.isComplete() ? "" : ": " + Planner.missing(seen)))
                 : Planner.plan(seen, settings.replicas());
         String failure = execute(plan, local);
-        String state = failure.isEmpty() ? plan.pending() : failure;
+        String delay = local.isEmpty() ? "" : resizes.runRound(seen, plan, own);
+        String state = failure.isEmpty() ? plan.pending() + (delay.isEmpty() ? "" : "; " + delay) : failure;
         if (!state.equals(pending)) {
             pending = state;
             changedAtMs = access.nowMs();
         }
         listener.onState(pending);
-        return !plan.isSettled() && access.nowMs() - changedAtMs < BUSY_LIMIT_MS ? BUSY_PERIOD_MS : IDLE_PERIOD_MS;
+        return !plan.isSettled() && (resizes.isBusy() || access.nowMs() - changedAtMs < BUSY_LIMIT_MS)
+                ? BUSY_PERIOD_MS
+                : IDLE_PERIOD_MS;
     }
 
     /** Names the nodes, unless they have a name in a later state. Returns false if this machine was removed. */

@@ -130,7 +130,7 @@ public final class ClusterMember implements AutoCloseable {
     /** Adds or removes a machine, on the calling thread. */
     public void resize(String peer, boolean add) {
         try (NodeAccess own = accesses.get()) {
-            new Resizer(settings, own, credentials()).run(ClusterSettings.parse(peer), add);
+            new Resizer(settings, own).run(ClusterSettings.parse(peer), add);
         }
         monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, (add ? "added" : "removed") + " the machine " + peer);
     }
@@ -146,16 +146,16 @@ public final class ClusterMember implements AutoCloseable {
     /** Adds or removes a machine from outside the cluster, through the first node of any machine. */
     public static void resize(UpstreamSettings member, String peer, boolean add) {
         Address machine = ClusterSettings.parse(peer);
-        fromOutside(member, (settings, access, login) -> new Resizer(settings, access, login).run(machine, add));
+        fromOutside(member, (settings, access) -> new Resizer(settings, access).run(machine, add));
     }
 
     /** Accepts the loss from outside the cluster, through the first node of any machine. */
     public static void acceptDataLoss(UpstreamSettings member) {
-        fromOutside(member, (settings, access, login) -> LossAcceptance.run(settings, access));
+        fromOutside(member, LossAcceptance::run);
     }
 
     private interface Operation {
-        void run(ClusterSettings settings, NodeAccess access, List<String> credentials);
+        void run(ClusterSettings settings, NodeAccess access);
     }
 
     private static void fromOutside(UpstreamSettings member, Operation operation) {
@@ -169,7 +169,7 @@ public final class ClusterMember implements AutoCloseable {
             if (marker == null) {
                 throw new IOException("it is not a machine of an edge cluster");
             }
-            operation.run(marker.settingsFrom(seed), access, options.login().credentials());
+            operation.run(marker.settingsFrom(seed), access);
         } catch (IOException e) {
             throw new ClusterjarException("Cannot reach the cluster at " + member + ": " + e.getMessage(), e);
         }

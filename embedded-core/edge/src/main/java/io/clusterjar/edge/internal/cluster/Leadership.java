@@ -181,7 +181,8 @@ final class Leadership {
         return known != null
                 && !known.slots().isEmpty()
                 && seen.owners().stream()
-                        .noneMatch(other -> !other.id().equals(owner.id())
+                        .noneMatch(other -> copy.record() == null // otherwise the records decide
+                                && !other.id().equals(owner.id())
                                 && other.epoch() >= owner.epoch()
                                 && Observation.overlap(other, known));
     }

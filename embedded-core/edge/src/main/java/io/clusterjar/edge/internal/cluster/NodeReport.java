@@ -4,7 +4,11 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.site.Ballot;
 import io.clusterjar.engine.site.CopyPosition;
 import io.clusterjar.engine.site.CopyStatus;
+import io.clusterjar.engine.site.SlotMove;
+import io.clusterjar.engine.site.SlotRecord;
+import io.clusterjar.engine.site.SlotStatus;
 import io.clusterjar.engine.site.Term;
+import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +27,18 @@ record NodeReport(
         boolean linkUp,
         long offset,
         long keys,
-        @Nullable CopyStatus status) {
+        @Nullable CopyStatus status,
+        SlotStatus slots) {
+    NodeReport(
+            Address address,
+            List<ClusterNodesEntry> view,
+            boolean linkUp,
+            long offset,
+            long keys,
+            @Nullable CopyStatus status) {
+        this(address, view, linkUp, offset, keys, status, SlotStatus.parse(""));
+    }
+
     ClusterNodesEntry self() {
         for (ClusterNodesEntry entry : view) {
             if (entry.hasFlag("myself")) {
@@ -51,6 +66,22 @@ record NodeReport(
     Term term() {
         CopyPosition position = position();
         return position == null ? null : position.term();
+    }
+
+    @Nullable
+    SlotRecord record() {
+        return slots.record();
+    }
+
+    @Nullable
+    SlotMove move() {
+        SlotRecord record = record();
+        return record == null ? null : record.move();
+    }
+
+    /** Returns the slots of a migration of Redis that has not ended. The caller must not modify them. */
+    SlotSet unfinished() {
+        return slots.unfinished();
     }
 
     Ballot promise() {
@@ -86,6 +117,11 @@ record NodeReport(
     /** Returns true for a master without slots and data. */
     boolean isEmptyMaster() {
         ClusterNodesEntry self = self();
-        return self.isMaster() && self.slots().isEmpty() && !self.openSlots() && keys == 0;
+        SlotRecord record = record();
+        return self.isMaster()
+                && self.slots().isEmpty()
+                && !self.openSlots()
+                && keys == 0
+                && (record == null || (record.owned().isEmpty() && record.move() == null));
     }
 }

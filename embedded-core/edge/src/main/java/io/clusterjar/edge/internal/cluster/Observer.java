@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.cluster;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.site.CopyStatus;
 import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.SlotStatus;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.process.ClusterNodesEntry;
@@ -105,6 +106,7 @@ final class Observer {
     private NodeReport report(Address node, long keys) throws IOException {
         String nodes = access.require(node, "CLUSTER", "NODES").text();
         String info = access.require(node, "INFO", "replication").text();
+        String status = status(node);
         String offset = "slave_repl_offset:";
         return new NodeReport(
                 node,
@@ -116,7 +118,8 @@ final class Observer {
                         .findFirst()
                         .orElse(0),
                 keys,
-                status(node));
+                status.isEmpty() ? null : CopyStatus.parse(status),
+                SlotStatus.parse(status));
     }
 
     private long countKeys(Address node) throws IOException {
@@ -125,11 +128,13 @@ final class Observer {
         return Long.parseLong(SocketConnection.require("DBSIZE", reply).text());
     }
 
-    private @Nullable CopyStatus status(Address node) throws IOException {
-        Reply reply = access.call(node, NodeAccess.REPLY_TIMEOUT, NodeAccess.utf8(SiteRequest.STATUS.command()));
+    /** Returns an empty string for a node of a version that keeps no history. */
+    private String status(Address node) throws IOException {
+        Reply reply = access.call(
+                node, NodeAccess.REPLY_TIMEOUT, NodeAccess.utf8(SiteRequest.STATUS.command(SlotStatus.ARGUMENT)));
         return reply.isError() && reply.text().startsWith(SiteRequest.UNSUPPORTED)
-                ? null
-                : CopyStatus.parse(SocketConnection.require("REPLCONF", reply).text());
+                ? ""
+                : SocketConnection.require("REPLCONF", reply).text();
     }
 
     /** Follows the machines that join and leave the cluster, and returns true if it has found another. */

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Placement {
     private final Observation seen;
     private final int copies;
+    /** The machine that is being removed, whose copies do not count, or -1. */
+    private final int leaving;
+
     private final List<Shard> shards = new ArrayList<>();
 
     /** A master and its replicas. {@code machines} has the machine of each copy, including planned ones. */
@@ -39,6 +42,7 @@ final class Placement {
     private Placement(Observation seen, int replicas) {
         this.seen = seen;
         copies = 1 + replicas;
+        leaving = ResizeGoal.leavingMachine(seen);
         for (ClusterNodesEntry master : seen.owners()) {
             List<ClusterNodesEntry> followers = seen.replicasOf(master.id()).stream()
                     .filter(replica ->
@@ -103,7 +107,9 @@ final class Placement {
     }
 
     private Plan rearrange() {
-        Optional<Step> move = releaseReplica().or(this::spreadMasters).or(this::makeRoom);
+        Optional<Step> move = releaseReplica()
+                .or(leaving < 0 ? this::spreadMasters : this::evacuate)
+                .or(this::makeRoom);
         if (move.isPresent()) {
             return new Plan(List.of(move.get()), "masters and replicas are being spread over the machines");
         }
@@ -152,7 +158,7 @@ final class Placement {
     private boolean lacksCopy(Shard shard) {
         return shard.machines().stream().filter(machine -> machine < 0).count()
                         + shard.machines().stream()
-                                .filter(machine -> machine >= 0)
+                                .filter(machine -> machine >= 0 && machine != leaving)
                                 .distinct()
                                 .count()
                 < copies;
@@ -173,6 +179,7 @@ final class Placement {
                 int machine = (shard.masterMachine() + distance) % count;
                 if (seen.report(shard.master().id()) != null
                         && lacksCopy(shard)
+                        && machine != leaving
                         && !shard.machines().contains(machine)
                         && !free.get(machine).isEmpty()) {
                     shard.machines().add(machine);
@@ -194,7 +201,7 @@ final class Placement {
                             (ClusterNodesEntry replica) -> sharesMachine(shard, replica))
                     .thenComparing(replica -> wouldHelp(seen.machineOf(replica)));
             Optional<ClusterNodesEntry> replica = shard.replicas().stream()
-                    .filter(each -> shard.machines().size() > copies || sharesMachine(shard, each))
+                    .filter(each -> isSpare(shard, each) || sharesMachine(shard, each))
                     .max(usefulness);
             if (replica.isPresent()) {
                 NodeReport leaving = reportOf(replica.get());
@@ -205,14 +212,26 @@ final class Placement {
         return Optional.empty();
     }
 
+    private boolean isSpare(Shard shard, ClusterNodesEntry replica) {
+        return seen.machineOf(replica) == leaving
+                ? !lacksCopy(shard)
+                : shard.machines().size() - Collections.frequency(shard.machines(), leaving) > copies;
+    }
+
+    private Optional<Step> evacuate() {
+        return Handover.plan(seen, seen.machines().get(leaving).address()).steps().stream()
+                .findFirst();
+    }
+
     private boolean sharesMachine(Shard shard, ClusterNodesEntry replica) {
         return Collections.frequency(shard.machines(), seen.machineOf(replica)) > 1;
     }
 
     /** Returns true if a free node on this machine could become a missing replica. */
     private boolean wouldHelp(int machine) {
-        return shards.stream()
-                .anyMatch(shard -> lacksCopy(shard) && !shard.machines().contains(machine));
+        return machine != leaving
+                && shards.stream()
+                        .anyMatch(shard -> lacksCopy(shard) && !shard.machines().contains(machine));
     }
 
     /** Copies a shard to a free node that no incomplete shard can use, so that a node elsewhere can be released. */
@@ -221,6 +240,7 @@ final class Placement {
             List<NodeReport> free = seen.freeNodes(seen.machines().get(machine));
             for (Shard shard : shards) {
                 if (!free.isEmpty()
+                        && machine != leaving
                         && !shard.machines().contains(machine)
                         && shard.replicas().stream().anyMatch(replica -> wouldHelp(seen.machineOf(replica)))) {
                     return Optional.of(replicate(free.get(0), shard));

@@ -29,7 +29,10 @@ final class Planner {
                     seen.duplicate() + " have the same node ID, so the directory of one machine is a copy of"
                             + " the other's. Stop that machine and empty its directory");
         }
-        return Leadership.plan(seen).and(layout(seen, replicas)).and(Members.plan(seen, replicas));
+        return Leadership.plan(seen)
+                .and(layout(seen, replicas))
+                .and(Members.plan(seen, replicas))
+                .and(Ownership.plan(seen));
     }
 
     private static Plan layout(Observation seen, int replicas) {
@@ -74,6 +77,7 @@ final class Planner {
         for (NodeReport report : seen.reports()) {
             report.view().forEach(entry -> unassigned.removeAll(Observation.slotsOf(entry)));
         }
+        unassigned.removeAll(Ownership.heldSlots(seen));
         if (unassigned.isEmpty()) {
             return Placement.plan(seen, replicas);
         }
@@ -95,6 +99,7 @@ final class Planner {
                         .forEach(entry -> slots.addAll(Observation.slotsOf(entry)));
                 Stream.concat(node.view().stream(), seen.owners().stream())
                         .forEach(entry -> slots.removeAll(Observation.slotsOf(entry)));
+                slots.removeAll(Ownership.heldSlots(seen));
                 if (!slots.isEmpty()) {
                     claim(node, slots, steps);
                 }

@@ -1,9 +1,10 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.edge.internal.cluster.ResizeGoal.Kind;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.internal.client.Reply;
+import io.clusterjar.engine.site.Term;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import io.clusterjar.runtime.os.NameResolver;
@@ -11,37 +12,42 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds and removes a machine. It moves the slots, and the machines' drivers then place the replicas. An interrupted
- * operation continues when it is called again. Used by one thread.
+ * Requests that a machine is added or removed, and waits for the result. The drivers of the machines do the work, also
+ * after the call has failed. Used by one thread.
  */
 final class Resizer {
     /** The longest wait for one stage, such as the first synchronisation of a replica. */
     static final Duration STAGE_LIMIT = Duration.ofMinutes(2);
 
-    private static final long POLL_MS = 50;
-    /** A machine that has just started needs a moment to name its nodes. */
-    private static final int START_POLLS = 100;
+    /** The most stages of one wait. Each slot can be a stage. */
+    private static final int MAX_STAGES = 50_000;
 
-    private static final int FORGET_TRIES = 5;
-    private static final long ROUND_MS = 3000;
+    private static final long POLL_MS = 200;
+    /** A machine that has just started needs a moment to name its nodes. */
+    private static final int START_POLLS = 25;
+
+    /** Returns what a wait is still waiting for, or an empty string. */
+    private interface Obstacle {
+        String find(Observation seen) throws IOException;
+    }
 
     private final ClusterSettings settings;
     private final NodeAccess access;
     private final Observer observer;
-    private final SlotTransfer transfer;
+    /** True once a master may have stored the goal. */
+    private boolean requested;
 
-    /** Creates a resizer. {@code credentials} are the arguments of {@code AUTH} with which nodes reach each other. */
-    Resizer(ClusterSettings settings, NodeAccess access, List<String> credentials) {
+    Resizer(ClusterSettings settings, NodeAccess access) {
         this.settings = settings;
         this.access = access;
         observer = new Observer(settings, access);
-        transfer = new SlotTransfer(access, credentials);
     }
 
     /**
@@ -58,72 +64,80 @@ final class Resizer {
                 throw new IOException(peer.host() + " does not resolve");
             }
             Address machine = new Address(ips.get(0), peer.port());
-            if (add) {
-                add(machine);
-            } else {
-                remove(machine);
+            ResizeGoal goal = add ? addition(machine) : removal(machine);
+            if (goal != null) {
+                await(seen -> pursue(seen, goal));
             }
+            await(seen -> Planner.plan(seen, settings.replicas()).pending());
         } catch (IOException e) {
-            throw new ClusterjarException(failure + e.getMessage(), e);
+            throw new ClusterjarException(failure + e.getMessage() + outlook(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterjarException(failure + "interrupted", e);
+            throw new ClusterjarException(failure + "interrupted" + outlook(), e);
         }
     }
 
-    private void add(Address machine) throws IOException, InterruptedException {
+    private String outlook() {
+        return requested ? ". The machines continue by themselves, and their health shows any obstacle" : "";
+    }
+
+    private ResizeGoal addition(Address machine) throws IOException, InterruptedException {
         for (int polls = 0; Marker.read(access, machine) == null; polls++) {
             if (polls == START_POLLS) {
                 throw new IOException("it is not a machine of an edge cluster");
             }
             access.sleep(POLL_MS);
         }
-        Observation seen = await(now -> find(now, machine) == null
+        Observation seen = await(now -> nodesOf(now, machine).isEmpty()
+                        || !nodesOf(now, machine).stream().allMatch(NodeReport::knowsCluster)
                 ? "it has not joined. Its own peers must list itself and the machines of the cluster"
-                : "");
-        transfer.finishOpenSlots(seen);
-        seen = await(this::unsettled);
-        List<NodeReport> masters = masters(seen);
-        List<NodeReport> free = seen.freeNodes(Objects.requireNonNull(find(seen, machine)));
-        if (masters.size() < countMachines(seen) && !free.isEmpty()) {
-            startShard(masters, free.get(0));
-            masters = masters(await(this::unsettled));
+                : unavailableMaster(now));
+        ResizeGoal last = ResizeGoal.of(seen);
+        if (last != null && last.kind() == Kind.ADD && last.machine().equals(machine)) {
+            return last;
         }
-        transfer.balance(masters);
-        await(this::unsettled);
+        int shards = ResizeDriver.servedOwners(seen).size();
+        boolean grows = shards < countMachines(seen)
+                && !seen.freeNodes(Objects.requireNonNull(find(seen, machine))).isEmpty();
+        return goal(seen, Kind.ADD, machine, shards + (grows ? 1 : 0), "");
     }
 
-    /** Moves one slot, so that the drivers give the new master its replicas before it receives the others. */
-    private void startShard(List<NodeReport> masters, NodeReport target) throws IOException, InterruptedException {
-        NodeReport source = Collections.max(masters, Comparator.comparingInt(node -> Observation.slotsOf(node.self())
-                .count()));
-        await(now -> isClusterOk(target) ? "" : target.address() + " reports cluster_state:fail");
-        String parameter = "min-replicas-to-write";
-        String minimum = access.require(target.address(), "CONFIG", "GET", parameter)
-                .at(1)
-                .text();
-        access.require(target.address(), "CONFIG", "SET", parameter, "0");
-        try {
-            transfer.move(source.self().slots().get(0).first(), source, target);
-            await(this::unsettled);
-        } finally {
-            access.require(target.address(), "CONFIG", "SET", parameter, minimum);
+    /** Returns null if the machine has been removed already. */
+    private @Nullable ResizeGoal removal(Address machine) throws IOException, InterruptedException {
+        Observation first = observer.observe(null);
+        if (ResizeGoal.of(first) == null && !Ownership.masters(first).isEmpty()) {
+            requireRemovable(first, machine);
         }
+        Observation seen = await(now -> nodesOf(now, machine).isEmpty()
+                        && nodesAt(now, machine).stream().anyMatch(node -> !node.hasFlag("fail"))
+                ? "it does not answer, and the other machines do not agree that it has failed"
+                : unavailableMaster(now));
+        ResizeGoal last = ResizeGoal.of(seen);
+        Kind kind = nodesOf(seen, machine).isEmpty() ? Kind.ABANDON : Kind.REMOVE;
+        if (last != null && last.machine().equals(machine)) {
+            if (last.removes()) {
+                return last.kind() == kind || nodesAt(seen, machine).isEmpty()
+                        ? last
+                        : goal(seen, kind, machine, last.shards(), last.emptied());
+            } else if (last.kind() == Kind.REMOVED && nodesAt(seen, machine).isEmpty()) {
+                return null;
+            }
+        }
+        int remaining = requireRemovable(seen, machine);
+        List<NodeReport> owners = ResizeDriver.servedOwners(seen);
+        List<String> leaving = idsOf(nodesAt(seen, machine));
+        NodeReport emptied = Collections.min(
+                owners,
+                Comparator.comparing((NodeReport owner) -> !leaving.contains(owner.member()))
+                        .thenComparing(owner -> Collections.disjoint(idsOf(seen.replicasOf(owner.id())), leaving))
+                        .thenComparingInt(
+                                owner -> Observation.slotsOf(owner.self()).count()));
+        return goal(seen, kind, machine, remaining, Ownership.shardOf(emptied).toString());
     }
 
-    private boolean isClusterOk(NodeReport node) {
-        try {
-            return access.require(node.address(), "CLUSTER", "INFO").text().contains("cluster_state:ok");
-        } catch (IOException unreachable) {
-            return false;
-        }
-    }
-
-    private void remove(Address machine) throws IOException, InterruptedException {
-        Observation seen = observer.observe(null);
-        List<Address> addresses =
-                Peer.at(machine, settings.nodeCount(), Peer.State.ACTIVE).nodes();
-        List<ClusterNodesEntry> leaving = nodesAt(seen, addresses);
+    /** Returns the number of machines that remain. */
+    private int requireRemovable(Observation seen, Address machine) throws IOException {
+        List<ClusterNodesEntry> leaving = nodesAt(seen, machine);
         Peer peer = find(seen, machine);
         if (leaving.isEmpty() || (peer == null && leaving.stream().anyMatch(node -> !node.hasFlag("fail")))) {
             throw new IOException("it is not a machine of this cluster");
@@ -133,100 +147,71 @@ final class Resizer {
             throw new IOException("replicas=" + settings.replicas() + " needs " + settings.nodeCount()
                     + " machines, and " + remaining + " would remain");
         }
-        List<Address> running = peer == null
-                ? List.of()
-                : seen.reportsOf(peer).stream().map(NodeReport::address).toList();
-        transfer.finishOpenSlots(seen);
-        mark(machine, running, Peer.State.CLOSING);
-        shrink(machine, remaining);
-        seen = evacuate(machine, addresses);
-        mark(machine, running, Peer.State.REMOVED);
-        for (int tries = 0; !nodesAt(seen, addresses).isEmpty(); tries++) {
-            if (tries == FORGET_TRIES) {
-                throw new IOException("its nodes keep rejoining. Stop it, and remove it again");
-            }
-            for (Address node : running) {
-                access.require(node, "CLUSTER", "RESET", "HARD");
-            }
-            forget(seen, nodesAt(seen, addresses), addresses);
-            access.sleep(ROUND_MS); // a driver that has not seen the mark yet can introduce the nodes again
-            seen = observer.observe(null);
-        }
-        await(this::unsettled);
+        return remaining;
     }
 
-    /** Empties masters until there is one for each remaining machine, those on the leaving machine first. */
-    private void shrink(Address machine, int remaining) throws IOException, InterruptedException {
-        while (true) {
-            Observation seen = await(Resizer::unreachableMaster);
-            List<NodeReport> masters = masters(seen);
-            List<ClusterNodesEntry> local = Handover.mastersOn(seen, machine);
-            if (masters.size() <= remaining && (settings.replicas() > 0 || local.isEmpty())) {
-                return;
-            }
-            NodeReport emptied = Collections.min(
-                    masters,
-                    Comparator.comparing((NodeReport node) -> !local.contains(node.self()))
-                            .thenComparingInt(
-                                    node -> Observation.slotsOf(node.self()).count()));
-            transfer.drain(masters, emptied);
-            await(now -> now.replicasOf(emptied.id()).stream().anyMatch(node -> now.report(node.id()) != null)
-                    ? "the replicas of the emptied master have not been released"
-                    : "");
-        }
+    private ResizeGoal goal(Observation seen, Kind kind, Address machine, int shards, String emptied) {
+        ResizeGoal last = ResizeGoal.of(seen);
+        List<String> nodes = idsOf(nodesAt(seen, machine));
+        List<String> others =
+                idsOf(seen.members()).stream().filter(id -> !nodes.contains(id)).toList();
+        // The next number is that with which a driver may be ending the last goal at this moment.
+        return new ResizeGoal(last == null ? 1 : last.number() + 2, kind, machine, shards, emptied, nodes, others);
     }
 
-    /** Fails the machine's remaining masters over. */
-    private Observation evacuate(Address machine, List<Address> addresses) throws IOException, InterruptedException {
-        for (int attempts = ClusterSettings.MAX_MACHINES; attempts > 0; attempts--) {
-            Observation seen = await(now -> {
-                Plan plan = Handover.plan(now, machine);
-                return plan.steps().isEmpty() ? plan.pending() : "";
-            });
-            if (nodesAt(seen, addresses).stream().allMatch(node -> node.slots().isEmpty())) {
-                return seen;
-            }
-            for (Step step : Handover.plan(seen, machine).steps()) {
-                access.require(step.node().address(), step.command().toArray(String[]::new));
-                await(now -> now.reports().stream()
-                                .allMatch(node -> node.knowsOwner(step.node().id()))
-                        ? ""
-                        : step.node().address() + " has not taken over");
-            }
+    /** Stores the goal, again if a failover has lost it, and returns an empty string once it is reached. */
+    private String pursue(Observation seen, ResizeGoal goal) throws IOException {
+        ResizeGoal current = ResizeGoal.of(seen);
+        if (current == null || current.number() < goal.number()) {
+            return store(seen, goal);
         }
-        throw new IOException("one of its masters has no replica that can take over");
+        requested = true;
+        if (!current.machine().equals(goal.machine())
+                || current.reached().kind() != goal.reached().kind()) {
+            requested = false;
+            throw new IOException("another call has replaced this one. Run one at a time");
+        } else if (current.isReached()) {
+            return "";
+        }
+        String pending = Planner.plan(seen, settings.replicas()).pending();
+        return pending.isEmpty() ? goal.describe() : pending;
     }
 
-    private void forget(Observation seen, List<ClusterNodesEntry> leaving, List<Address> addresses) throws IOException {
-        for (NodeReport node : seen.reports()) {
-            for (ClusterNodesEntry gone : leaving) {
-                if (!addresses.contains(node.address()) && node.entry(gone.id()) != null) {
-                    Reply reply = access.call(
-                            node.address(),
-                            NodeAccess.REPLY_TIMEOUT,
-                            NodeAccess.utf8(List.of("CLUSTER", "FORGET", gone.id())));
-                    if (!reply.text().startsWith("ERR Unknown node")) { // its driver was faster
-                        SocketConnection.require("CLUSTER FORGET", reply);
-                    }
+    private String store(Observation seen, ResizeGoal goal) throws IOException {
+        String obstacle = unavailableMaster(seen);
+        for (NodeReport owner : obstacle.isEmpty() ? ResizeDriver.servedOwners(seen) : List.<NodeReport>of()) {
+            try {
+                requested = true;
+                new ShardMaster(access, owner).store(goal.number(), goal.text());
+            } catch (IOException e) {
+                obstacle = String.valueOf(e.getMessage());
+                if (e instanceof SocketConnection.ErrorReplyException && obstacle.contains("NOPERM")) {
+                    requested = false;
+                    throw e;
                 }
             }
         }
+        return obstacle.isEmpty() ? goal.describe() : obstacle;
     }
 
-    private void mark(Address machine, List<Address> nodes, Peer.State state) throws IOException {
-        Marker marker = new Marker(machine.port(), settings.nodeCount(), state);
-        for (Address node : nodes) {
-            access.require(node, "CONFIG", "SET", Marker.PARAMETER, marker.toString());
-        }
+    private static List<String> idsOf(List<ClusterNodesEntry> nodes) {
+        return nodes.stream().map(node -> Term.memberOf(node.id())).toList();
     }
 
-    private static List<ClusterNodesEntry> nodesAt(Observation seen, List<Address> addresses) {
+    private List<ClusterNodesEntry> nodesAt(Observation seen, Address machine) {
+        List<Address> addresses =
+                Peer.at(machine, settings.nodeCount(), Peer.State.ACTIVE).nodes();
         return seen.members().stream()
                 .filter(node -> {
                     NodeReport report = seen.report(node.id());
                     return addresses.contains(report == null ? node.address() : report.address());
                 })
                 .toList();
+    }
+
+    private static List<NodeReport> nodesOf(Observation seen, Address machine) {
+        Peer peer = find(seen, machine);
+        return peer == null ? List.of() : seen.reportsOf(peer);
     }
 
     private static @Nullable Peer find(Observation seen, Address machine) {
@@ -245,33 +230,34 @@ final class Resizer {
                 .count();
     }
 
-    private static List<NodeReport> masters(Observation seen) {
-        return seen.owners().stream()
-                .map(owner -> Objects.requireNonNull(seen.report(owner.id())))
-                .toList();
-    }
-
-    private static String unreachableMaster(Observation seen) {
-        return seen.owners().stream()
-                .filter(owner -> seen.report(owner.id()) == null)
-                .map(owner -> "the master " + owner.address() + " is unreachable, or not on an edge machine")
-                .findFirst()
-                .orElse(Recovery.plan(seen).pending());
-    }
-
-    private String unsettled(Observation seen) {
+    private String unavailableMaster(Observation seen) throws IOException {
+        for (NodeReport node : seen.reports()) {
+            if (node.status() == null) {
+                throw new IOException(node.address() + " runs an older version of clusterjar. Upgrade it first");
+            }
+        }
+        for (ClusterNodesEntry owner : seen.owners()) {
+            if (seen.report(owner.id()) == null && seen.ownsSlots(owner)) {
+                return "the master " + owner.address() + " is unreachable, or not on an edge machine";
+            }
+        }
         String pending = Planner.plan(seen, settings.replicas()).pending();
-        return pending.isEmpty() ? unreachableMaster(seen) : pending;
+        return !ResizeDriver.servedOwners(seen).isEmpty()
+                ? ""
+                : pending.isEmpty() ? "the nodes disagree about the masters" : pending;
     }
 
-    /** Waits until {@code obstacle} returns an empty string. */
-    private Observation await(Function<Observation, String> obstacle) throws IOException, InterruptedException {
-        long deadlineMs = access.nowMs() + STAGE_LIMIT.toMillis();
+    /** Waits until there is no obstacle. One that has not occurred before begins a new stage. */
+    private Observation await(Obstacle obstacle) throws IOException, InterruptedException {
+        Set<String> stages = new HashSet<>();
+        long deadlineMs = 0;
         while (true) {
             Observation seen = observer.observe(null);
-            String reason = obstacle.apply(seen);
+            String reason = obstacle.find(seen);
             if (reason.isEmpty()) {
                 return seen;
+            } else if (stages.size() < MAX_STAGES && stages.add(reason)) {
+                deadlineMs = access.nowMs() + STAGE_LIMIT.toMillis();
             } else if (access.nowMs() >= deadlineMs) {
                 throw new IOException("timed out after " + Durations.format(STAGE_LIMIT) + ": " + reason);
             }

@@ -1,131 +1,297 @@
 package io.clusterjar.edge.internal.cluster;
 
-import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.SlotMove;
+import io.clusterjar.engine.site.SlotMove.Stage;
+import io.clusterjar.engine.site.SlotRecord;
+import io.clusterjar.engine.site.SlotRequest;
 import io.clusterjar.engine.slot.SlotSet;
-import io.clusterjar.internal.client.Reply;
-import io.clusterjar.internal.client.SocketConnection;
-import io.clusterjar.internal.reshard.SlotBalancer;
+import io.clusterjar.internal.client.SocketConnection.ErrorReplyException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Moves slots and their keys between masters, as {@code redis-cli --cluster reshard} does. */
+/**
+ * Moves batches of slots between shards. The state of a move is in the {@link SlotRecord}s of both, so any driver can
+ * continue it, and two drivers at once cost only time. Used by one thread at a time.
+ *
+ * <pre>
+ * target   RESERVE, commit                   IMPORT .. ACCEPT         confirm, FINISH
+ * source                    FREEZE, commit   EXPORT ..          HAND                    RELEASE
+ * </pre>
+ */
 final class SlotTransfer {
-    private static final int BATCH_KEYS = 100;
-    private static final Duration MIGRATE_TIMEOUT = Duration.ofSeconds(60);
-    /** A slot that is being imported, in a line of {@code CLUSTER NODES}. */
-    private static final Pattern IMPORTING = Pattern.compile("\\[(\\d+)-<-\\w+]");
-
-    private static final Pattern MIGRATING = Pattern.compile("\\[(\\d+)->-(\\w+)]");
+    /** The time after which a copy is continued in the next round, so that the driver keeps doing its other work. */
+    private static final long COPY_SLICE_MS = 1000;
 
     private final NodeAccess access;
-    private final List<String> credentials;
+    private @Nullable Stream unfinished;
+    /** The moves whose other side no node had in the previous observation. */
+    private Set<String> orphans = Set.of();
 
-    SlotTransfer(NodeAccess access, List<String> credentials) {
+    SlotTransfer(NodeAccess access) {
         this.access = access;
-        this.credentials = credentials;
     }
 
-    void balance(List<NodeReport> masters) throws IOException {
-        double[] weights = new double[masters.size()];
-        Arrays.fill(weights, 1);
-        run(SlotBalancer.balance(slotsOf(masters), weights), masters);
+    /** Copies the functions and the definitions of modules that the target lacks. */
+    void copyDefinitions(ShardMaster source, ShardMaster target) throws IOException {
+        new Stream("", source, target).copyUntil(Long.MAX_VALUE);
     }
 
-    void drain(List<NodeReport> masters, NodeReport emptied) throws IOException {
-        run(SlotBalancer.drain(slotsOf(masters), masters.indexOf(emptied)), masters);
-    }
-
-    private static List<SlotSet> slotsOf(List<NodeReport> masters) {
-        return masters.stream().map(node -> Observation.slotsOf(node.self())).toList();
-    }
-
-    private void run(List<SlotBalancer.Move> moves, List<NodeReport> masters) throws IOException {
-        for (SlotBalancer.Move move : moves) {
-            move(move.slot(), masters.get(move.from()), masters.get(move.to()));
+    /**
+     * Begins to move the first of some slots, and continues as far as possible.
+     *
+     * @param merge true if the target owns the slots, and the source only has keys of them
+     * @param durability the request that shows that the target has enough copies of the keys
+     */
+    void begin(ShardMaster source, ShardMaster target, SlotSet wanted, boolean merge, SlotRequest durability)
+            throws IOException {
+        SlotMove move = freeze(source, target, wanted, merge, durability);
+        if (copy(move, source, target)) {
+            complete(move, source, target, durability);
         }
     }
 
-    /** Completes the moves that an interrupted operation has left open, also after a failover of either side. */
-    void finishOpenSlots(Observation seen) throws IOException {
-        Map<Integer, NodeReport> targets = new TreeMap<>();
-        for (NodeReport node : seen.reports()) {
-            String nodes = node.self().openSlots()
-                    ? access.require(node.address(), "CLUSTER", "NODES").text()
-                    : "";
-            for (Matcher open = IMPORTING.matcher(nodes);
-                    open.find() && node.self().isMaster(); ) {
-                targets.put(Integer.valueOf(open.group(1)), node);
-            }
-            for (Matcher open = MIGRATING.matcher(nodes); open.find(); ) {
-                NodeReport target = seen.report(open.group(2));
-                if (target != null && !target.self().isMaster()) {
-                    target = seen.report(target.self().masterId());
+    /** Gives a new shard its first slots. The source keeps their keys until that shard has its replicas. */
+    void beginShard(ShardMaster source, ShardMaster target, SlotSet wanted) throws IOException {
+        SlotMove move = freeze(source, target, wanted, false, SlotRequest.COMMIT);
+        if (copy(move, source, target)) {
+            handOver(move, source, target, SlotRequest.CONFIRM);
+        }
+    }
+
+    /** Returns the target's part in a new move. */
+    private SlotMove freeze(
+            ShardMaster source, ShardMaster target, SlotSet wanted, boolean merge, SlotRequest durability)
+            throws IOException {
+        String slots =
+                source.ask(SlotRequest.MEASURE, SlotRecord.format(wanted)).text();
+        source.change(SlotRequest.FENCE, 0); // no slot is frozen unless both shards can commit
+        source.await(SlotRequest.COMMIT);
+        long above = Math.max(source.record().serial(), source.shard().epoch());
+        target.change(SlotRequest.RESERVE, above, source.shard(), merge, slots);
+        SlotMove move = Objects.requireNonNull(target.record().move());
+        target.await(durability);
+        if (target.partIn(move) == null) {
+            throw new IOException("another machine is moving slots");
+        }
+        source.change(SlotRequest.FREEZE, move.frozenFor(target.shard()));
+        return move;
+    }
+
+    /** Continues the moves that are open, and returns false if there are none. */
+    boolean resume(Observation seen, SlotRequest durability) throws IOException {
+        Set<String> earlier = orphans;
+        orphans = new HashSet<>();
+        IOException failure = null;
+        boolean open = false;
+        for (NodeReport master : Ownership.masters(seen)) {
+            SlotMove move = master.move();
+            try {
+                if (move != null) {
+                    open = true;
+                    resume(seen, new ShardMaster(access, master), move, earlier, durability);
                 }
-                if (target != null) {
-                    targets.putIfAbsent(Integer.valueOf(open.group(1)), target);
+            } catch (IOException e) {
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return open;
+    }
+
+    private void resume(
+            Observation seen, ShardMaster master, SlotMove move, Set<String> earlier, SlotRequest durability)
+            throws IOException {
+        NodeReport peer = Ownership.masterOf(seen, move.peer());
+        List<SlotMove> others = seen.reports().stream()
+                .filter(node -> Ownership.shardOf(node).equals(move.peer()))
+                .map(NodeReport::move)
+                .filter(other -> other != null && other.id().equals(move.id()))
+                .toList();
+        boolean orphaned = others.isEmpty()
+                && Ownership.isFullyKnown(seen)
+                && orphans.add(move.id())
+                && earlier.contains(move.id());
+        if (move.isOutgoing()) {
+            resumeSource(seen, master, move, others, orphaned);
+        } else if (peer != null && peer.record() != null) {
+            advance(move, new ShardMaster(access, peer), master, durability);
+        } else if (move.stage() == Stage.RECEIVED || move.stage() == Stage.ACCEPTED) {
+            complete(move, null, master, durability);
+        } else if (orphaned) {
+            master.change(SlotRequest.FINISH, move.id(), move.stage());
+        }
+    }
+
+    /** Does what needs no master of the target. */
+    private void resumeSource(
+            Observation seen, ShardMaster source, SlotMove move, List<SlotMove> targets, boolean orphaned)
+            throws IOException {
+        SlotSet rest = new SlotSet(move.slots());
+        String heir = "";
+        for (NodeReport master : Ownership.masters(seen)) {
+            SlotRecord record = master.record();
+            int before = rest.count();
+            if (record != null && record.version() >= move.serial()) {
+                rest.removeAll(Ownership.settledSlots(master));
+            }
+            heir = rest.count() < before ? master.id() : heir;
+        }
+        if (rest.isEmpty()) {
+            source.change(SlotRequest.RELEASE, move.id(), heir);
+        } else if (orphaned) {
+            source.change(SlotRequest.THAW, move.id());
+        } else if (move.stage() == Stage.FROZEN
+                && Ownership.masterOf(seen, move.peer()) == null
+                && targets.stream().anyMatch(target -> target.stage() == Stage.ACCEPTED)) {
+            source.change(SlotRequest.HAND, move.id(), ""); // two claims could keep the target from failing over
+        }
+    }
+
+    /** Continues a move from the stage of its target. */
+    private void advance(SlotMove move, ShardMaster source, ShardMaster target, SlotRequest durability)
+            throws IOException {
+        if (move.stage() == Stage.CANCELLED) {
+            undo(move, source, target);
+            return;
+        } else if (move.stage() != Stage.ACCEPTED
+                && source.partIn(move) == null
+                && finishIfUnknown(move, source, target)) {
+            return;
+        }
+        if ((move.stage() != Stage.RESERVED && move.stage() != Stage.IMPORTING) || copy(move, source, target)) {
+            complete(move, source, target, durability);
+        }
+    }
+
+    /** Ends a move at its target and returns true, if the source is certain never to have it. */
+    private boolean finishIfUnknown(SlotMove move, ShardMaster source, ShardMaster target) throws IOException {
+        source.change(SlotRequest.FENCE, move.serial());
+        source.await(SlotRequest.COMMIT);
+        if (source.partIn(move) != null) {
+            return false;
+        }
+        target.change(SlotRequest.FINISH, move.id(), move.stage());
+        return true;
+    }
+
+    /** Returns true when the target has all keys. If a node refuses, the source serves the slots again. */
+    private boolean copy(SlotMove move, ShardMaster source, ShardMaster target) throws IOException {
+        Stream stream = unfinished;
+        unfinished = null;
+        try {
+            if (move.stage() == Stage.RESERVED) {
+                source.await(SlotRequest.COMMIT);
+            }
+            if (stream == null || !stream.isFor(move, source, target)) {
+                stream = new Stream(move.id(), source, target);
+            }
+            boolean complete = stream.copyUntil(access.nowMs() + COPY_SLICE_MS);
+            unfinished = complete ? null : stream;
+            return complete;
+        } catch (ErrorReplyException refusal) {
+            if (!String.valueOf(refusal.getMessage()).contains(SlotRequest.REPEAT)) {
+                cancel(move, source, target, refusal);
+            }
+            throw refusal;
+        }
+    }
+
+    private void cancel(SlotMove move, ShardMaster source, ShardMaster target, IOException cause) {
+        try {
+            target.change(SlotRequest.FENCE, 0); // a cancellation that cannot be committed would keep the slots frozen
+            target.await(SlotRequest.COMMIT);
+            target.change(SlotRequest.CANCEL, move.id());
+            undo(move, source, target);
+        } catch (IOException e) {
+            cause.addSuppressed(e); // the next round continues
+        }
+    }
+
+    private void undo(SlotMove move, ShardMaster source, ShardMaster target) throws IOException {
+        if (source.partIn(move) != null) {
+            target.await(SlotRequest.COMMIT);
+            SlotMove committed = target.partIn(move);
+            if (committed == null || committed.stage() != Stage.CANCELLED) {
+                return;
+            }
+            source.change(SlotRequest.THAW, move.id());
+        }
+        SlotMove cancelled = target.partIn(move);
+        if (cancelled != null) {
+            finishIfUnknown(cancelled, source, target);
+        }
+    }
+
+    /** Makes a target that has all keys the owner. */
+    private void handOver(SlotMove move, @Nullable ShardMaster source, ShardMaster target, SlotRequest durability)
+            throws IOException {
+        if (move.stage() != Stage.ACCEPTED) {
+            if (source == null || source.record().owned().isEmpty()) {
+                target.await(durability); // a shard without slots does not fail over, so it cannot keep the only copy
+            }
+            target.change(SlotRequest.ACCEPT, move.id());
+        }
+        SlotMove frozen = source == null ? null : source.partIn(move);
+        if (source != null && frozen != null && frozen.stage() == Stage.FROZEN) {
+            source.change(SlotRequest.HAND, move.id(), target.report().id());
+        }
+    }
+
+    /** Hands the slots over, and deletes their keys at the source once enough copies of the target have them. */
+    private void complete(SlotMove move, @Nullable ShardMaster source, ShardMaster target, SlotRequest durability)
+            throws IOException {
+        handOver(move, source, target, durability);
+        target.await(durability);
+        SlotMove confirmed = target.partIn(move);
+        if (confirmed != null && confirmed.stage() == Stage.ACCEPTED) {
+            target.change(SlotRequest.FINISH, move.id(), Stage.ACCEPTED);
+            if (source != null && source.partIn(move) != null) {
+                source.change(SlotRequest.RELEASE, move.id(), target.report().id());
+            }
+        }
+    }
+
+    /** The chunks of one attempt to copy. */
+    private final class Stream {
+        private final String id;
+        private final ShardMaster source;
+        private final ShardMaster target;
+        private final String readToken;
+        private final String writeToken;
+        private long index;
+
+        Stream(String id, ShardMaster source, ShardMaster target) throws IOException {
+            this.id = id;
+            this.source = source;
+            this.target = target;
+            readToken = source.ask(SlotRequest.EXPORT, id).text();
+            writeToken = target.ask(SlotRequest.IMPORT, id).text();
+        }
+
+        boolean isFor(SlotMove move, ShardMaster from, ShardMaster to) {
+            return id.equals(move.id())
+                    && source.report().id().equals(from.report().id())
+                    && target.report().id().equals(to.report().id());
+        }
+
+        /** Returns true at the end of the stream. */
+        boolean copyUntil(long deadlineMs) throws IOException {
+            do {
+                byte[] chunk =
+                        source.ask(SlotRequest.READ, readToken, index).text().getBytes(StandardCharsets.ISO_8859_1);
+                target.send(SlotRequest.WRITE, SlotRequest.write(writeToken, index++, chunk));
+                if (chunk.length == 0) {
+                    return true;
                 }
-            }
+            } while (access.nowMs() < deadlineMs);
+            return false;
         }
-        for (Map.Entry<Integer, NodeReport> open : targets.entrySet()) {
-            for (NodeReport owner : seen.reports()) {
-                if (!owner.equals(open.getValue())
-                        && Observation.slotsOf(owner.self()).get(open.getKey())) {
-                    move(open.getKey(), owner, open.getValue());
-                }
-            }
-        }
-    }
-
-    void move(int slot, NodeReport source, NodeReport target) throws IOException {
-        String number = Integer.toString(slot);
-        if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptedIOException("interrupted");
-        }
-        setSlot(target, number, "IMPORTING", source);
-        setSlot(source, number, "MIGRATING", target);
-        while (true) {
-            List<Reply> keys = access.require(
-                            source.address(), "CLUSTER", "GETKEYSINSLOT", number, Integer.toString(BATCH_KEYS))
-                    .elements();
-            if (keys.isEmpty()) {
-                break;
-            }
-            migrate(keys, source.address(), target.address());
-        }
-        setSlot(target, number, "NODE", target);
-        setSlot(source, number, "NODE", target);
-    }
-
-    private void setSlot(NodeReport node, String slot, String state, NodeReport other) throws IOException {
-        byte[][] command = NodeAccess.utf8(List.of("CLUSTER", "SETSLOT", slot, state, other.id()));
-        SocketConnection.require(
-                "CLUSTER SETSLOT " + slot + " " + state + " on " + node.address(),
-                access.call(node.address(), MIGRATE_TIMEOUT, command));
-    }
-
-    private void migrate(List<Reply> keys, Address source, Address target) throws IOException {
-        List<String> words =
-                new ArrayList<>(List.of("MIGRATE", target.host(), Integer.toString(target.port()), "", "0"));
-        words.addAll(List.of(Long.toString(MIGRATE_TIMEOUT.toMillis()), "REPLACE"));
-        if (!credentials.isEmpty()) {
-            words.add(credentials.size() == 1 ? "AUTH" : "AUTH2");
-            words.addAll(credentials);
-        }
-        words.add("KEYS");
-        byte[][] command = Stream.concat(
-                        Arrays.stream(NodeAccess.utf8(words)),
-                        keys.stream().map(key -> key.text().getBytes(StandardCharsets.ISO_8859_1)))
-                .toArray(byte[][]::new);
-        SocketConnection.require("MIGRATE on " + source, access.call(source, MIGRATE_TIMEOUT.multipliedBy(2), command));
     }
 }

@@ -10,6 +10,10 @@ public interface LocalNodeView {
 
     boolean isReplicating();
 
+    default ClaimRules claimRules() {
+        return ClaimRules.REDIS;
+    }
+
     /** Returns true if this node takes part in a manual failover, as master or replica. */
     boolean isManualFailoverActive();
 

@@ -31,12 +31,13 @@ final class SlotClaims {
         this.trace = trace;
     }
 
-    /** Applies a master's claim to exactly the slots {@code claimed}, at config epoch {@code epoch}. */
-    void claim(KnownNode claimant, long epoch, SlotSet claimed) {
+    /** Applies a master's claim to exactly the slots {@code announced}, at config epoch {@code epoch}. */
+    void claim(KnownNode claimant, long epoch, SlotSet announced) {
         KnownNode myself = state.myself();
         if (claimant == myself) {
             return;
         }
+        SlotSet claimed = local.claimRules().effectiveClaim(claimant, epoch, announced);
         @Nullable KnownNode current = myself.isMaster() ? myself : myself.master();
         boolean replaced = false;
         int lostSlots = 0;
@@ -69,7 +70,9 @@ final class SlotClaims {
             if (!state.isUnclaimed(slot) && owner != null && owner.configEpoch() >= epoch) {
                 continue;
             }
-            if (owner == myself && local.keysInSlot(slot) > 0) {
+            if (owner == myself
+                    && local.keysInSlot(slot) > 0
+                    && local.claimRules().deletesLostSlots()) {
                 dirty.add(slot);
             }
             if (owner != null && owner == current) {
@@ -198,9 +201,10 @@ final class SlotClaims {
                         && myself.slots().count() == 0
                         && myself.effectiveEpoch() < epoch
                         && claimant.isInShardOf(myself);
-        boolean failover = settings.has(ClusterFeature.SHARD_AWARE_ROLES)
+        boolean failoverInRedis = settings.has(ClusterFeature.SHARD_AWARE_ROLES)
                 ? claimant.isInShardOf(myself)
                 : claimed.count() == lostSlots;
+        boolean failover = local.claimRules().isSuccessor(claimant, failoverInRedis);
         if (replaced
                 && current != null
                 && current.slots().isEmpty()

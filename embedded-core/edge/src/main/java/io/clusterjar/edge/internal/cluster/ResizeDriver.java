@@ -1,0 +1,345 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.SlotRecord;
+import io.clusterjar.engine.site.SlotRequest;
+import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.client.SocketConnection;
+import io.clusterjar.internal.process.ClusterNodesEntry;
+import io.clusterjar.internal.reshard.SlotBalancer;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a driver that works towards the {@link ResizeGoal}, one batch of slots in each round. Only the first
+ * reachable machine does so. {@link Placement} moves the replicas. Used by one thread at a time.
+ */
+final class ResizeDriver {
+    private static final long RETRY_MS = 1000;
+    /** A node that has no memory for the keys is not asked again sooner, because each attempt delays clients. */
+    private static final long FULL_RETRY_MS = 10_000;
+    /** A driver that has not seen a machine's mark yet can introduce its nodes again within this time. */
+    private static final long REJOIN_MS = 3000;
+
+    private final ClusterSettings settings;
+    private final NodeAccess access;
+    private final long nodeTimeoutMs;
+    private final SlotTransfer transfer;
+
+    private String failure = "";
+    private long retryAtMs = Long.MIN_VALUE;
+    private boolean busy;
+    /** The goal and the shards between which definitions were last copied. */
+    private String defined = "";
+    /** The state that must last before the next action, and its beginning. */
+    private String awaited = "";
+
+    private long awaitedSinceMs;
+    private boolean stillAwaited;
+
+    ResizeDriver(ClusterSettings settings, NodeAccess access, long nodeTimeoutMs) {
+        this.settings = settings;
+        this.access = access;
+        this.nodeTimeoutMs = nodeTimeoutMs;
+        transfer = new SlotTransfer(access);
+    }
+
+    /** Returns true if the last round has made progress, so that the next should follow soon. */
+    boolean isBusy() {
+        return busy;
+    }
+
+    /** Runs one round, and returns its failure or an empty string. {@code plan} is that of the observation. */
+    String runRound(Observation seen, Plan plan, @Nullable Address own) {
+        busy = false;
+        stillAwaited = false;
+        if (plan.isSettled() || !isInCharge(seen, own)) {
+            failure = "";
+        } else if (access.nowMs() >= retryAtMs) {
+            try {
+                busy = advance(seen, plan);
+                failure = "";
+            } catch (IOException e) {
+                failure = "moving slots has failed, and is retried: " + e.getMessage();
+                retryAtMs = access.nowMs() + (failure.contains("OOM") ? FULL_RETRY_MS : RETRY_MS);
+            }
+        }
+        awaited = stillAwaited ? awaited : "";
+        return failure;
+    }
+
+    private static boolean isInCharge(Observation seen, @Nullable Address own) {
+        ResizeGoal goal = ResizeGoal.of(seen);
+        Peer leaving = goal != null && goal.removes() ? goal.find(seen) : null;
+        return seen.duplicate().isEmpty()
+                && seen.machines().stream()
+                        .filter(peer -> peer.state() == Peer.State.ACTIVE && !peer.equals(leaving))
+                        .filter(peer -> seen.reportsOf(peer).stream()
+                                .anyMatch(node -> node.status() != null && node.knowsCluster()))
+                        .limit(1)
+                        .anyMatch(peer -> peer.address().equals(own));
+    }
+
+    /** Returns true if every round has passed this state for some time. */
+    private boolean hasLasted(String state, long durationMs) {
+        stillAwaited = true;
+        if (!state.equals(awaited)) {
+            awaited = state;
+            awaitedSinceMs = access.nowMs();
+        }
+        return access.nowMs() - awaitedSinceMs >= durationMs;
+    }
+
+    /** Returns true after a change. */
+    private boolean advance(Observation seen, Plan plan) throws IOException {
+        ResizeGoal goal = ResizeGoal.of(seen);
+        List<NodeReport> owners = servedOwners(seen);
+        if (goal != null && goal.removes() && !owners.isEmpty() && forgetSilentNodes(seen, goal, owners)) {
+            return false;
+        }
+        // After a machine has been abandoned, a shard has too few copies until another shard has been emptied.
+        SlotRequest durability = goal != null && goal.removes() ? SlotRequest.COMMIT : SlotRequest.CONFIRM;
+        if (transfer.resume(seen, durability)) {
+            return true;
+        } else if (owners.isEmpty()) {
+            return false;
+        } else if (Ownership.masters(seen).stream()
+                .anyMatch(master -> !master.unfinished().isEmpty())) {
+            return Ownership.isQuiet(seen) && returnStrayKeys(seen, owners, durability);
+        } else if (goal == null || spread(goal, owners) || goal.isReached()) {
+            return false;
+        }
+        return plan.steps().isEmpty() && areInSync(seen, owners) && resize(seen, plan, goal, owners, durability);
+    }
+
+    /** Returns the masters with slots, or none unless all of them serve and no two claim the same slot. */
+    static List<NodeReport> servedOwners(Observation seen) {
+        List<NodeReport> owners = Ownership.masters(seen).stream()
+                .filter(master -> !master.self().slots().isEmpty())
+                .sorted(Comparator.comparingInt(
+                        master -> master.self().slots().get(0).first()))
+                .toList();
+        boolean agreed =
+                owners.size() == seen.owners().stream().filter(seen::ownsSlots).count()
+                        && owners.stream().allMatch(one -> owners.stream()
+                                .noneMatch(other ->
+                                        !other.id().equals(one.id()) && Observation.overlap(one.self(), other.self())));
+        return agreed ? owners : List.of();
+    }
+
+    private static boolean areInSync(Observation seen, List<NodeReport> owners) {
+        return Ownership.isQuiet(seen)
+                && owners.stream().allMatch(Members::areSettled)
+                && owners.stream()
+                        .flatMap(owner -> seen.replicasOf(owner.id()).stream())
+                        .allMatch(replica -> seen.report(replica.id()) == null || seen.canBePromoted(replica));
+    }
+
+    /** Stores a goal in the shards that lack it, and returns true if there are any. */
+    private boolean spread(ResizeGoal goal, List<NodeReport> owners) throws IOException {
+        boolean lacking = false;
+        for (NodeReport owner : owners) {
+            SlotRecord record = owner.record();
+            if (record == null || record.goalNumber() < goal.number()) {
+                new ShardMaster(access, owner).store(goal.number(), goal.text());
+                lacking = true;
+            }
+        }
+        return lacking;
+    }
+
+    /** Ends an interrupted migration of Redis. The owner takes the keys that it lacks, because it has served its own. */
+    private boolean returnStrayKeys(Observation seen, List<NodeReport> owners, SlotRequest durability)
+            throws IOException {
+        List<NodeReport> masters = Ownership.masters(seen);
+        String state = masters.stream().map(NodeReport::unfinished).toList().toString();
+        for (NodeReport holder : masters) {
+            for (NodeReport owner : owners) {
+                SlotSet slots = Ownership.common(holder.unfinished(), Observation.slotsOf(owner.self()));
+                if (!holder.id().equals(owner.id()) && !slots.isEmpty()) {
+                    if (!hasLasted(state, Ownership.MIGRATION_PATIENCE * nodeTimeoutMs)) {
+                        return false;
+                    }
+                    ShardMaster source = new ShardMaster(access, holder);
+                    ShardMaster target = new ShardMaster(access, owner);
+                    source.store(0, "");
+                    target.store(0, "");
+                    transfer.begin(source, target, slots, true, durability);
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean resize(
+            Observation seen, Plan plan, ResizeGoal goal, List<NodeReport> owners, SlotRequest durability)
+            throws IOException {
+        Peer machine = goal.find(seen);
+        List<NodeReport> nodes = machine == null ? List.of() : seen.reportsOf(machine);
+        if (!goal.removes() && owners.size() < goal.shards()) {
+            return foundShard(seen, goal, owners, nodes);
+        }
+        List<SlotBalancer.Move> moves = nextMoves(goal, owners, nodes);
+        if (!moves.isEmpty()) {
+            move(goal, owners, nodes, moves, durability);
+            return true;
+        } else if (!goal.removes()) {
+            return spread(goal.reached(), owners);
+        } else if (!plan.pending().equals(Ownership.plan(seen).pending())) {
+            return false; // the replicas are not in place yet
+        } else if (machine != null) {
+            return nodes.stream().allMatch(NodeReport::isEmptyMaster) && dismiss(seen, machine);
+        }
+        return hasLasted("removed " + goal.number(), REJOIN_MS) && spread(goal.reached(), owners);
+    }
+
+    private List<SlotBalancer.Move> nextMoves(ResizeGoal goal, List<NodeReport> owners, List<NodeReport> nodes) {
+        List<SlotSet> slots =
+                owners.stream().map(owner -> Observation.slotsOf(owner.self())).toList();
+        List<NodeReport> stranded = goal.removes() && settings.replicas() == 0
+                ? owners.stream().filter(nodes::contains).toList()
+                : List.of();
+        if (owners.size() > goal.shards() || !stranded.isEmpty()) {
+            NodeReport emptied = Collections.min(
+                    stranded.isEmpty() ? owners : stranded,
+                    Comparator.comparing((NodeReport owner) ->
+                                    !Ownership.shardOf(owner).toString().equals(goal.emptied()))
+                            .thenComparingInt(
+                                    owner -> Observation.slotsOf(owner.self()).count()));
+            return SlotBalancer.drain(slots, owners.indexOf(emptied));
+        }
+        double[] weights = new double[owners.size()];
+        Arrays.fill(weights, 1);
+        return SlotBalancer.balance(slots, weights);
+    }
+
+    private void move(
+            ResizeGoal goal,
+            List<NodeReport> owners,
+            List<NodeReport> nodes,
+            List<SlotBalancer.Move> moves,
+            SlotRequest durability)
+            throws IOException {
+        SlotBalancer.Move first = moves.get(0);
+        ShardMaster source = new ShardMaster(access, owners.get(first.from()));
+        ShardMaster target = new ShardMaster(access, owners.get(first.to()));
+        SlotSet slots = new SlotSet();
+        moves.stream()
+                .filter(each -> each.from() == first.from() && each.to() == first.to())
+                .limit(Math.max(1, source.record().owned().count() - 1)) // the last slot is blocked for longer
+                .forEach(each -> slots.set(each.slot()));
+        String pair = goal.number() + " " + source.shard() + " " + target.shard();
+        if (!pair.equals(defined)) { // also covers what clients defined before they knew of a new shard
+            if (!goal.removes()) {
+                NodeSetup.copy(access, owners, nodes);
+            }
+            transfer.copyDefinitions(source, target);
+            defined = pair;
+        }
+        transfer.begin(source, target, slots, false, durability);
+    }
+
+    /** Moves one slot to a free node, so that it gets its replicas before it receives the others. */
+    private boolean foundShard(Observation seen, ResizeGoal goal, List<NodeReport> owners, List<NodeReport> nodes)
+            throws IOException {
+        NodeReport free = Stream.concat(nodes.stream(), seen.reports().stream())
+                .filter(node ->
+                        node.isEmptyMaster() && seen.replicasOf(node.id()).isEmpty())
+                .findFirst()
+                .orElse(null);
+        if (free == null || !isKnownToAll(seen, free)) {
+            return false;
+        }
+        NodeSetup.copy(access, owners, nodes);
+        ShardMaster target = new ShardMaster(access, free);
+        target.change(SlotRequest.FOUND, goal.number(), goal.text());
+        for (NodeReport owner : owners) {
+            transfer.copyDefinitions(new ShardMaster(access, owner), target);
+        }
+        NodeReport source = Collections.max(owners, Comparator.comparingInt(owner -> Observation.slotsOf(owner.self())
+                .count()));
+        SlotSet slot = new SlotSet();
+        slot.set(source.self().slots().get(0).first());
+        transfer.beginShard(new ShardMaster(access, source), target, slot);
+        return true;
+    }
+
+    /** A master that has just joined reports that the cluster is down for a few seconds. */
+    private boolean isKnownToAll(Observation seen, NodeReport free) throws IOException {
+        return seen.reports().stream().allMatch(node -> node.entry(free.id()) != null)
+                && access.require(free.address(), "CLUSTER", "INFO").text().contains("cluster_state:ok");
+    }
+
+    /** Makes the nodes of a machine that has no copy left leave the site. */
+    private boolean dismiss(Observation seen, Peer machine) throws IOException {
+        Marker marker = new Marker(machine.address().port(), settings.nodeCount(), Peer.State.REMOVED);
+        for (Address node : machine.nodes()) {
+            access.require(node, "CONFIG", "SET", Marker.PARAMETER, marker.toString());
+        }
+        for (Address node : machine.nodes()) {
+            access.require(node, "CLUSTER", "RESET", "HARD");
+        }
+        forget(seen, seen.reportsOf(machine).stream().map(NodeReport::self).toList());
+        return true;
+    }
+
+    /** Forgets the nodes of a machine that has been dismissed or abandoned. Returns true if there are any. */
+    private boolean forgetSilentNodes(Observation seen, ResizeGoal goal, List<NodeReport> owners) throws IOException {
+        List<ClusterNodesEntry> silent = goal.silentNodes(seen, settings.nodeCount());
+        if (silent.isEmpty() || goal.find(seen) != null) {
+            return false;
+        } else if (goal.kind() == ResizeGoal.Kind.ABANDON) {
+            if (spread(goal, owners)) { // afterwards, only the goal shows that the site has a shard too many
+                return true;
+            }
+        } else if (silent.stream()
+                .anyMatch(node -> !node.isMaster() || !node.slots().isEmpty())) {
+            return false;
+        }
+        for (ClusterNodesEntry node : silent) {
+            if (!node.hasFlag("fail") && isDismissed(node.address())) {
+                access.require(node.address(), "CLUSTER", "RESET", "HARD");
+            }
+        }
+        return forget(seen, silent);
+    }
+
+    private boolean isDismissed(Address node) {
+        try {
+            Marker marker = Marker.read(access, node);
+            return marker != null && marker.state() == Peer.State.REMOVED;
+        } catch (IOException unreachable) {
+            return false; // it is forgotten anyway
+        }
+    }
+
+    /** Returns true if a node has forgotten one. A replica cannot forget its master. */
+    private boolean forget(Observation seen, List<ClusterNodesEntry> leaving) throws IOException {
+        boolean any = false;
+        List<String> ids = leaving.stream().map(ClusterNodesEntry::id).toList();
+        for (NodeReport node : seen.reports()) {
+            for (String id : ids) {
+                if (!ids.contains(node.id())
+                        && node.entry(id) != null
+                        && !node.self().masterId().equals(id)) {
+                    Reply reply = access.call(
+                            node.address(),
+                            NodeAccess.REPLY_TIMEOUT,
+                            NodeAccess.utf8(List.of("CLUSTER", "FORGET", id)));
+                    if (!reply.text().startsWith("ERR Unknown node")) { // its driver was faster
+                        SocketConnection.require("CLUSTER FORGET", reply);
+                    }
+                    any = true;
+                }
+            }
+        }
+        return any;
+    }
+}
