@@ -11,7 +11,10 @@ const VALUES = {
   a: 'node-1', b: 'node-2, node-3', node: 'node-4', name: 'maxmemory-samples', value: '7',
   duration: '20s', integer: '5', number: '0.5',
 };
-const SPECIAL_VALUES = { ring: { a: 'all' }, request: { error: 'LOADING' }, move: { node: 'node-2', from: '0' } };
+const SPECIAL_VALUES = {
+  ring: { a: 'all' }, request: { error: 'LOADING' }, move: { node: 'node-2', from: '0' },
+  'damage-file': { file: 'nodes.conf' },
+};
 /** The kinds that change the clock and are not listed as faults, with the text that then appears in the header. */
 const EFFECTS = { speed: '0.5× speed', freeze: 'Unfreeze' };
 
@@ -50,12 +53,13 @@ test('shouldInjectEveryKindOfFaultWhenItsFormIsFilled', async t => {
   assert.ok(kinds.length > 25, `kinds=${kinds.length}`);
   await page.emulateMedia({ reducedMotion: 'reduce' });
 
-  for (const kind of kinds) {
+  // Only an edge site accepts dns.
+  for (const kind of kinds.filter(({ name }) => name !== 'dns')) {
     await t.test(kind.name, async () => {
       await api('PUT', '/v1/clock', { frozen: kind.target !== 'cluster-clock', speed: 1 });
       await harness.tool.redis('node-1', ['SET', '{b}moved', 'value']);
       await chooseKind(page, kind.name);
-      const required = kind.parameters.filter(parameter => parameter.required)
+      const required = kind.parameters.filter(parameter => parameter.required && parameter.type !== 'choice')
         .map(({ name, type }) => [name, (type !== 'duration' && VALUES[name]) || VALUES[type]]);
       const values = { ...Object.fromEntries(required), ...SPECIAL_VALUES[kind.name] };
       for (const [name, value] of Object.entries(values)) await control(name).fill(value);

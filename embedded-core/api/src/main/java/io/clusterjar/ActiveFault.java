@@ -149,7 +149,13 @@ public final class ActiveFault implements Fault {
          *
          * @since 0.2.0
          */
-        FULL_HEAP
+        FULL_HEAP,
+        /**
+         * Host names that resolve late or not at all on a machine of an edge site.
+         *
+         * @since 0.2.0
+         */
+        DNS
     }
 
     private final FaultRegistry.Entry entry;

@@ -1,6 +1,7 @@
 package io.clusterjar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.ActiveFault;
@@ -35,8 +36,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every kind of fault is the same in Java, in a plan, over HTTP, on the command line and in an action's Java. */
 @Tag("slow")
@@ -198,6 +201,7 @@ class EveryFaultKindTest {
             case ROLLBACK_DISK -> asSpec("rollback-disk node-4", node);
             case DROP_OPEN -> asSpec("drop-open node-1 node-2 planes=bus", pair + "'planes':['bus']");
             case FULL_HEAP -> asSpec("full-heap node-4", node);
+            case DNS -> asSpec("dns node-4 delay=1s", node + ",'delay':'1s'");
             case CHAOS ->
                 new Case(
                         "chaos \"@1h+1s pause node-4\" --seed 7",
@@ -216,8 +220,19 @@ class EveryFaultKindTest {
         return new Case(text, fields, () -> cluster.inject(FaultSpec.parse(text)));
     }
 
+    /** Returns the kinds that apply to a test deployment. */
+    static Set<Kind> kinds() {
+        return EnumSet.complementOf(EnumSet.of(Kind.DNS));
+    }
+
+    @Test
+    void shouldRefuseAFaultOfNamesWhenTheDeploymentIsNoSite() {
+        assertThatThrownBy(caseOf(Kind.DNS).java()::run).hasMessageContaining("needs the machines of an EdgeSite");
+        assertThatThrownBy(() -> post(Kind.DNS)).hasMessageContaining("needs the machines of an EdgeSite");
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("kinds")
     void shouldGiveTheSameFaultWhenAnyFrontEndInjectsIt(Kind kind) {
         Case fault = caseOf(kind);
         List<FaultSpec> expected = specsAfter(() -> caseOf(kind).java().run());
@@ -241,7 +256,7 @@ class EveryFaultKindTest {
         StringBuilder source = new StringBuilder("import io.clusterjar.*; import io.clusterjar.simulation.plan.*;"
                 + " import java.time.*; import java.util.*; public class Actions {\n");
         Map<Kind, List<FaultSpec>> expected = new EnumMap<>(Kind.class);
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : kinds()) {
             List<JsonNode> actions = new ArrayList<>();
             expected.put(kind, specsAfter(() -> actions.add(post(kind).path("action"))));
             source.append("public static void " + kind + "(EmbeddedCluster cluster) {"
@@ -259,7 +274,7 @@ class EveryFaultKindTest {
 
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {home.toUri().toURL()}, getClass().getClassLoader())) {
-            for (Kind kind : Kind.values()) {
+            for (Kind kind : kinds()) {
                 restore();
                 loader.loadClass("Actions")
                         .getMethod(kind.name(), EmbeddedCluster.class)

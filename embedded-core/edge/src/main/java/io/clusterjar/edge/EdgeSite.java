@@ -3,7 +3,6 @@ package io.clusterjar.edge;
 import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.access.Handles;
 import io.clusterjar.edge.internal.cluster.ClusterLauncher;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.edge.internal.machine.Machine;
@@ -24,9 +23,13 @@ import java.util.stream.IntStream;
  * }
  * }</pre>
  *
- * <p>The peers determine only the number of machines. The nodes keep their files in memory and listen on free loopback
- * ports, so {@code bind}, {@code port}, {@code tls} and {@code chronicle} do not apply. A node that crashes stays down
- * until the test restarts it. Only an outbox uses the directory, in a subdirectory for each machine.
+ * <p>The peers determine only the number of machines, and whether they find each other by name. If any peer is a host
+ * name, each machine has the name of its first node, such as {@code node-1}. That name follows the fault
+ * {@code address}, and the fault {@code dns} applies to it.
+ *
+ * <p>The nodes keep their files in memory and listen on free loopback ports, so {@code bind}, {@code port}, {@code tls}
+ * and {@code chronicle} do not apply. A node that crashes stays down until the test restarts it. Only an outbox uses the
+ * directory, in a subdirectory for each machine.
  *
  * @since 0.2.0
  */
@@ -39,9 +42,10 @@ public final class EdgeSite implements AutoCloseable {
     private EdgeSite(EdgeRedisBuilder options, ClusterSettings declared) {
         this.options = options;
         deployment = ClusterLauncher.startSite(options.settings(), declared);
+        boolean byName = declared.peers().stream().anyMatch(peer -> !peer.host().matches("[0-9.]+|.*:.*"));
         List<Address> peers = IntStream.range(0, declared.machines())
-                .mapToObj(index -> Handles.server(deployment.node(index * declared.nodeCount()))
-                        .clientAddress())
+                .mapToObj(index -> deployment.node(index * declared.nodeCount()))
+                .map(first -> new Address(byName ? first.name() : first.host(), first.port()))
                 .toList();
         cluster = new ClusterSettings(peers, peers.size(), declared.replicas(), declared.minReplicasToWrite());
     }

@@ -1,6 +1,7 @@
 package io.clusterjar.internal.fault;
 
 import io.clusterjar.ActiveFault.Kind;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.engine.slot.Slots;
@@ -9,6 +10,7 @@ import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.reshard.SlotMigration;
 import io.clusterjar.internal.reshard.SlotMigrationFault;
+import io.clusterjar.runtime.virtualnet.NameFaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -59,6 +61,7 @@ record Operations(Deployment deployment, boolean step) {
                     case CONFIG -> config(node, fault);
                     case MOVE -> move(node, (int) fault.integer("from"));
                     case WIPE -> wipe(node, fault);
+                    case DNS -> dns(node, fault);
                     default -> throw new IllegalArgumentException(fault + " is not an operation on a node");
                 };
         return effect == null ? null : CompoundFault.registered(deployment.faultRegistry(), fault, List.of(effect));
@@ -112,6 +115,19 @@ record Operations(Deployment deployment, boolean step) {
             }
         }
         return null;
+    }
+
+    /** Refuses other nodes, which resolve no name through the virtual network. */
+    private Fault dns(Server node, FaultValue fault) {
+        if (node.managedNode().config().siteCopies() == 0) {
+            throw new ClusterjarException("dns needs the machines of an EdgeSite, but " + node.name()
+                    + " is a node of a test deployment. Use a partition instead");
+        }
+        NameFaults names = deployment.launcher().runtime().network().nameFaults();
+        NameFaults.Effect effect = new NameFaults.Effect(
+                fault.has("delay") ? fault.duration("delay").toNanos() : 0, fault.isSet("fail"));
+        names.add(node.name(), fault.text("name"), effect);
+        return new HealedBy(fault, () -> names.remove(node.name(), fault.text("name"), effect));
     }
 
     /** Skips a master, because its slots could be lost permanently. */

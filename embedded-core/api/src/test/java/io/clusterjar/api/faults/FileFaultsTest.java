@@ -12,6 +12,9 @@ import io.clusterjar.StartFailedException;
 import io.clusterjar.Storage;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
+import io.clusterjar.testing.RespClient;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -116,6 +119,31 @@ class FileFaultsTest {
         rollback.close();
         node.restart();
         assertThat(node.execute("GET", "key")).isEqualTo("fourth");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rollback-disk, 1", "lose-disk, 2"})
+    void shouldReportTheLostWritesWhenRequestsAreRecorded(String kind, int lost) throws IOException {
+        try (EmbeddedRedis recorded = EmbeddedRedis.builder()
+                        .config("appendonly", "yes")
+                        .config("appendfsync", "always")
+                        .recordRequests(true)
+                        .start();
+                RespClient client = new RespClient(
+                        new Socket(recorded.node(0).host(), recorded.node(0).port()))) {
+            client.call("SET", "old", "1");
+            Fault rollback = recorded.inject(FaultSpec.parse("rollback-disk node-1"));
+            client.call("SET", "new", "1");
+            recorded.node(0).crash();
+            rollback.close();
+            if (kind.equals("lose-disk")) {
+                recorded.inject(FaultSpec.parse("lose-disk node-1"));
+            }
+            recorded.healAll();
+
+            assertThat(recorded.lostWrites()).hasSize(lost).anyMatch(write -> write.args()
+                    .contains("new"));
+        }
     }
 
     @Test

@@ -73,6 +73,8 @@ class InjectSpecTest {
             request commands=GTE reply=ok      | command=GTE is not a known command
             move node-4 from=0                 | node=node-4 matches nothing that move applies to
             wipe node-1                        | wipe node-1 has no effect: it needs a replica that is up
+            dns node-1 fail=true               | dns needs the machines of an EdgeSite
+            dns node-1                         | dns has no effect without delay= or fail=true
             ring masters                       | ring masters has no effect: it needs at least four nodes
             move node-1 from=0                 | has no effect: it needs another master that has keys
             """)

@@ -40,6 +40,7 @@ public final class VirtualNetwork {
     private boolean perConnection;
 
     private final TrafficCounts traffic = new TrafficCounts();
+    private final NameFaults nameFaults = new NameFaults();
     private volatile boolean healthy = true;
     private volatile boolean closed;
     private long faultCount;
@@ -69,6 +70,10 @@ public final class VirtualNetwork {
     /** Sets the timeouts of new streams. The default is {@link TcpTimeouts#LINUX}. */
     public void setTimeouts(TcpTimeouts newTimeouts) {
         timeouts = newTimeouts;
+    }
+
+    public NameFaults nameFaults() {
+        return nameFaults;
     }
 
     public TcpTimeouts timeouts() {

@@ -253,6 +253,16 @@ public final class FaultTable {
                                 "",
                                 "Makes a node reject writes with OOM, as when the JVM's heap is full.")
                         .with(Target.node(Range.NODES, "The node."));
+            case DNS ->
+                new FaultType(kind, OPERATION, "", "Makes host names resolve late or not at all, in an edge site.")
+                        .with(
+                                Target.node(Range.NODES, "The nodes of the machine that resolves the names."),
+                                new Parameter("name", Parameter.Type.TEXT, Range.NOT_EMPTY, "A glob of the names.")
+                                        .orElse("*"),
+                                time("delay", Range.POSITIVE, "The time until the answer.")
+                                        .optional(),
+                                Parameter.flag("fail", "Answers that the name does not exist."))
+                        .check(FaultTable::checkDns);
         };
     }
 
@@ -297,6 +307,12 @@ public final class FaultTable {
         fault.requireAtMostOne(List.of("oldAddress", "successor", "swapWith"));
         fault.requireAtMostOne(List.of("successor", "swapWith", "permanent"));
         fault.requireAtMostOne(List.of("successor", "swapWith", "host"));
+    }
+
+    private static void checkDns(FaultValue fault) {
+        if (!fault.has("delay") && !fault.isSet("fail")) {
+            throw new FaultArgumentException("delay", "dns has no effect without delay= or fail=true");
+        }
     }
 
     private static void checkLoading(FaultValue fault) {

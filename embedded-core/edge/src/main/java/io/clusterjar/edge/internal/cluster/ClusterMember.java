@@ -47,7 +47,7 @@ public final class ClusterMember implements AutoCloseable {
         this.settings = settings;
         this.monitor = monitor;
         accesses = shared
-                ? () -> new SiteAccess(machine.nodes().get(0))
+                ? SiteAccess.factory(machine.nodes().get(0))
                 : () -> new SocketAccess(machine.names(), this::options);
         access = accesses.get();
         driver = new ClusterDriver(settings, machine.nodes(), access, new ClusterReporter(monitor));

@@ -5,6 +5,7 @@ import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.deployment.VirtualResolver;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.os.NameResolver;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Reaches the nodes of a deployment that several machines share, in real or virtual time. A call fails if the virtual
@@ -23,9 +25,21 @@ final class SiteAccess implements NodeAccess {
     private final Deployment deployment;
     private final Server origin;
     private final InProcessConnections connections;
+    private final VirtualResolver names;
 
     /** Creates the access of the machine whose first node is {@code origin}. */
     SiteAccess(Server origin) {
+        this(origin, new VirtualResolver(origin.deployment(), origin.name()));
+    }
+
+    /** Returns a factory of accesses that share the machine's name cache. */
+    static Supplier<NodeAccess> factory(Server origin) {
+        VirtualResolver names = new VirtualResolver(origin.deployment(), origin.name());
+        return () -> new SiteAccess(origin, names);
+    }
+
+    private SiteAccess(Server origin, VirtualResolver names) {
+        this.names = names;
         this.origin = origin;
         deployment = origin.deployment();
         connections = InProcessConnections.administrative(deployment.launcher());
@@ -55,7 +69,7 @@ final class SiteAccess implements NodeAccess {
 
     @Override
     public NameResolver.Answer resolve(String host) {
-        return deployment.launcher().runtime().names().resolve(host);
+        return names.resolve(host);
     }
 
     @Override

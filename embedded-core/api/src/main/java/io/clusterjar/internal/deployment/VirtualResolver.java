@@ -1,0 +1,63 @@
+package io.clusterjar.internal.deployment;
+
+import io.clusterjar.runtime.NodeRuntime;
+import io.clusterjar.runtime.os.NameResolver;
+import io.clusterjar.runtime.virtualnet.NameFaults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The resolver and name cache of one endpoint of the virtual network. The name of each server resolves to its current
+ * host, and no other name exists except {@code localhost}. It never asks the machine's name server, and has no thread
+ * or timer: a late answer is delivered by the first call after it is due. Thread-safe.
+ */
+public final class VirtualResolver {
+    private final Deployment deployment;
+    private final NodeRuntime runtime;
+    private final String endpoint;
+    private final NameResolver cache;
+    /** The look-ups without an answer. The cache limits their number. */
+    private final List<Query> queries = new ArrayList<>();
+
+    private record Query(String name, long startNs, Consumer<List<String>> onAnswer) {}
+
+    public VirtualResolver(Deployment deployment, String endpoint) {
+        this.deployment = deployment;
+        this.endpoint = endpoint;
+        runtime = deployment.launcher().runtime();
+        cache = new NameResolver(this::lookUp, runtime.time().nowNsSupplier());
+    }
+
+    /** See {@link NameResolver#resolve}. */
+    public synchronized NameResolver.Answer resolve(String host) {
+        queries.removeIf(this::answerIfDue);
+        return cache.resolve(host);
+    }
+
+    private void lookUp(String name, Consumer<List<String>> onAnswer) {
+        Query query = new Query(name, runtime.time().nowNs(), onAnswer);
+        if (!answerIfDue(query)) {
+            queries.add(query);
+        }
+    }
+
+    private boolean answerIfDue(Query query) {
+        NameFaults.Effect effect = runtime.network().nameFaults().effectOn(endpoint, query.name);
+        if (runtime.time().nowNs() - query.startNs < effect.delayNs()) {
+            return false;
+        }
+        query.onAnswer.accept(effect.fails() ? List.of() : addressesOf(query.name));
+        return true;
+    }
+
+    private List<String> addressesOf(String name) {
+        if (name.equalsIgnoreCase("localhost")) {
+            return List.of("127.0.0.1");
+        }
+        return deployment.servers().stream()
+                .filter(server -> server.name().equalsIgnoreCase(name))
+                .map(server -> server.managedNode().address().connectable().host())
+                .toList();
+    }
+}
