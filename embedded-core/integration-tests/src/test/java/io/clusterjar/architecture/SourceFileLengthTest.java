@@ -26,6 +26,7 @@ class SourceFileLengthTest {
             Map.entry("LuaTable.java", "One data structure, whose array and hash parts are resized together"),
             Map.entry("EventLoop.java", "One loop iteration and its wake-up sources"),
             Map.entry("NodeHost.java", "One state machine: the lifecycle of a hosted node"),
+            Map.entry("NodeHistory.java", "One state machine: the positions of a node's data in memory and on disk"),
             Map.entry("ReplicaRole.java", "One state machine: the connections of a replica to its master"),
             Map.entry("MasterLink.java", "One state machine: from the handshake to the command stream"),
             Map.entry("SocketStream.java", "One stream, with its socket side and its virtual network side"),

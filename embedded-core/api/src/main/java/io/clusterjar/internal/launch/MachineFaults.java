@@ -5,8 +5,10 @@ import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.runtime.disk.FileDamage;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -15,6 +17,8 @@ import java.util.TreeMap;
  */
 public final class MachineFaults {
     private final Launcher launcher;
+    /** Never iterated. */
+    private final Set<ManagedNode> fullHeaps = new HashSet<>();
 
     MachineFaults(Launcher launcher) {
         this.launcher = launcher;
@@ -52,10 +56,8 @@ public final class MachineFaults {
 
     /** Sets whether the node's files return to their current content whenever it stops. */
     public void rollBackDisk(ManagedNode node, boolean on) {
-        change(
-                node,
-                on ? "disk copied" : "disk keeps its changes again",
-                () -> node.setAfterStop(on ? copy(node) : null));
+        change(node, on ? "disk copied" : "disk keeps its changes again", () -> node.disk()
+                .setAfterExit(on ? copy(node) : null));
     }
 
     /** Copies the files, and returns the action that restores them. */
@@ -81,7 +83,21 @@ public final class MachineFaults {
 
     /** Sets whether a node's heap has no room for more data. */
     public void fillHeap(ManagedNode node, boolean on) {
-        change(node, on ? "heap full" : "heap has space again", () -> node.setHeapFull(on));
+        change(node, on ? "heap full" : "heap has space again", () -> {
+            if (on) {
+                fullHeaps.add(node);
+            } else {
+                fullHeaps.remove(node);
+            }
+            if (!node.isDown()) {
+                node.host().setHeapFull(on);
+            }
+        });
+    }
+
+    /** Returns true if the node's next incarnation has a full heap. Called at a safepoint. */
+    boolean isHeapFull(ManagedNode node) {
+        return fullHeaps.contains(node);
     }
 
     /** Sets the offset of a node's wall clock. */

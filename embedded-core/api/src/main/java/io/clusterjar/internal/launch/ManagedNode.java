@@ -51,10 +51,6 @@ public final class ManagedNode {
     /** An RDB file that only carries the data across one restart, or null. */
     private @Nullable String temporaryRdb;
 
-    private @Nullable Runnable afterStop;
-    /** True while a test reports a full heap to the node. Applies to every incarnation. */
-    private boolean heapFull;
-
     private volatile State state = State.DOWN;
     /** The number of incarnations so far. */
     private int incarnations;
@@ -158,11 +154,6 @@ public final class ManagedNode {
         return disk;
     }
 
-    /** Sets the action that runs whenever the process has ended and closed its files, or null for none. */
-    void setAfterStop(@Nullable Runnable action) {
-        afterStop = action;
-    }
-
     /** Returns the address under which this node knows {@code peer}, which may have moved since. */
     public Address addressOf(ManagedNode peer) {
         Address known = peer.addresses.hasMoved() && redisInstance instanceof RedisNode embedded
@@ -179,13 +170,6 @@ public final class ManagedNode {
         loadHeld = held;
         if (redisInstance instanceof RedisNode embedded) {
             embedded.loadControl().setHeld(held);
-        }
-    }
-
-    void setHeapFull(boolean full) {
-        heapFull = full;
-        if (current != null) {
-            current.host().setHeapFull(full);
         }
     }
 
@@ -346,7 +330,6 @@ public final class ManagedNode {
         incarnations++;
         current = new Incarnation(newHost, newInstance, newMonitor);
         clock.attach(newHost.clock());
-        newHost.setHeapFull(heapFull);
 
         redisInstance = newInstance instanceof RedisInstance redis ? redis : null;
 
@@ -407,9 +390,6 @@ public final class ManagedNode {
         redisInstance = null;
 
         disk.detach();
-        if (afterStop != null) {
-            afterStop.run();
-        }
     }
 
     void recordState() {

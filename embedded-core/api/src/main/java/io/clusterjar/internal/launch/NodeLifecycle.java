@@ -122,6 +122,7 @@ public final class NodeLifecycle {
                     onFailure(managedNode, failure);
                 }
             });
+            host.setHeapFull(launcher.machineFaults().isHeapFull(managedNode));
             managedNode.onLaunched(host, instance, monitor);
             launcher.requests().installOn(managedNode);
             launcher.requests().recordingSwitch().attach(managedNode);

@@ -25,6 +25,8 @@ public final class FaultyDisk implements Disk {
     private boolean full;
     private long syncMs;
     private Owner owner = new Owner() {};
+    private boolean attached;
+    private @Nullable Runnable afterExit;
 
     /** The node process that uses the disk and experiences its latency. */
     public interface Owner {
@@ -53,6 +55,12 @@ public final class FaultyDisk implements Disk {
     /** Attaches a node process. */
     public void attach(Owner newOwner) {
         owner = newOwner;
+        attached = true;
+    }
+
+    /** Sets the action that runs whenever a process has ended and its files are closed, or null for none. */
+    public void setAfterExit(@Nullable Runnable action) {
+        afterExit = action;
     }
 
     /** Detaches the process after any kind of exit and closes its open files, as the kernel would. */
@@ -70,6 +78,10 @@ public final class FaultyDisk implements Disk {
             offHeapConfig.opener().close(); // Windows cannot delete the value store's files while they are mapped
         }
         owner = new Owner() {};
+        if (attached && afterExit != null) {
+            afterExit.run();
+        }
+        attached = false;
     }
 
     /** Makes every fsync fail, including that of a file replacement. */
