@@ -171,7 +171,7 @@ public final class Monitor implements AutoCloseable {
         return HealthReport.of(problems, nodes.replicatedDataAge());
     }
 
-    /** Returns the health after its collection has failed, or null for a bug. Allocates nothing after the first call. */
+    /** Returns the health after its collection has failed, or null for a bug. Only the first call allocates. */
     private @Nullable EdgeHealth healthAfter(Throwable failure) {
         if (liveness.checkLinkage(HEALTH_CHECK, failure)) {
             return unusableClassReport;
