@@ -6,6 +6,7 @@ import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 public final class MachineGuard implements ReplicationGuard {
     private static final String CONFIRM = SiteRequest.CONFIRM + " ";
 
+    private final Memory memory;
     private final Dataset dataset;
     private final AppendOnlyFile aof;
     private final Replication replication;
     private final Confirmations confirmations;
 
     public MachineGuard(Engine engine, Replication replication, AppendOnlyFile aof) {
+        memory = engine.env().memory();
         dataset = engine.dataset();
         this.aof = aof;
         this.replication = replication;
@@ -50,7 +53,9 @@ public final class MachineGuard implements ReplicationGuard {
 
     @Override
     public boolean reloadData() {
-        if (aof.isEnabled() && aof.canShutDown() && aof.reload()) {
+        memory.onReleased();
+        // The data has fitted before, and the budget may still count the garbage of the failed load.
+        if (aof.isEnabled() && aof.canShutDown() && aof.reload(Memory.UNLIMITED)) {
             return true;
         }
         dataset.clear(); // a failed load leaves a part of the data

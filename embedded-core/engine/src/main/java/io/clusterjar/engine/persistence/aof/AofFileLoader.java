@@ -12,6 +12,7 @@ import io.clusterjar.engine.persistence.rdb.RdbReader;
 import io.clusterjar.engine.persistence.rdb.VersionAdvice;
 import io.clusterjar.engine.persistence.snapshot.LoadingLog;
 import io.clusterjar.engine.port.disk.ByteSource;
+import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.EncodingLimits;
@@ -28,6 +29,7 @@ final class AofFileLoader implements AutoCloseable {
     private final String path;
     private final ByteSource source;
     private final NodeEnvironment env;
+    private final Memory memory;
     private final LoadingLog log;
     private final long from;
     private @Nullable RdbReader rdb;
@@ -47,11 +49,13 @@ final class AofFileLoader implements AutoCloseable {
             long from,
             boolean isRdb,
             NodeEnvironment env,
+            Memory memory,
             Dataset dataset,
             LoadingLog log) {
         this.path = path;
         this.source = source;
         this.env = env;
+        this.memory = memory;
         this.log = log;
         this.from = from;
         source.skip(from);
@@ -61,7 +65,7 @@ final class AofFileLoader implements AutoCloseable {
                     .configure(env.config())
                     .log(env.log());
             rdbLoader = loader;
-            rdb = new RdbReader(source, loader, limits, env.memory());
+            rdb = new RdbReader(source, loader, limits, memory);
         }
     }
 
@@ -125,7 +129,7 @@ final class AofFileLoader implements AutoCloseable {
                 log.logRdbLoaded(loader);
             }
             byte[] readAhead = base == null ? Bytes.EMPTY : base.unconsumed();
-            requests = new AofReader(path, source, readAhead, loadedBytes(), env.memory());
+            requests = new AofReader(path, source, readAhead, loadedBytes(), memory);
             reader = requests;
             validBytes = requests.offset();
         }

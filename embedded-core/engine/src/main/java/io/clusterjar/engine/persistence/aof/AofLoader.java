@@ -13,6 +13,7 @@ import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.LoadingLog;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.memory.Memory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AofLoader implements DatasetLoader {
     private final NodeEnvironment env;
+    private final Memory memory;
     private final Dataset dataset;
     private final InProcessCalls inProcessCalls;
     private final AofFiles files;
@@ -65,12 +67,14 @@ final class AofLoader implements DatasetLoader {
      */
     AofLoader(
             NodeEnvironment env,
+            Memory memory,
             Dataset dataset,
             InProcessCalls inProcessCalls,
             AofFiles files,
             @Nullable AofPosition start,
             Consumer<String> logger) {
         this.env = env;
+        this.memory = memory;
         this.dataset = dataset;
         this.inProcessCalls = inProcessCalls;
         this.files = files;
@@ -228,7 +232,7 @@ final class AofLoader implements DatasetLoader {
         if (rdb) {
             partLog.log("Reading RDB base file on AOF loading...");
         }
-        return new AofFileLoader(files.path(first), files.open(first), offset, rdb, env, dataset, partLog);
+        return new AofFileLoader(files.path(first), files.open(first), offset, rdb, env, memory, dataset, partLog);
     }
 
     private boolean isRdb(AofManifest.Part file) {

@@ -27,6 +27,7 @@ import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
@@ -238,7 +239,7 @@ public final class AppendOnlyFile
 
         StartupLoad(@Nullable AofPosition from, Consumer<String> logger) {
             files.removeTemporary();
-            loader = new AofLoader(env, dataset, inProcessCalls, files, from, logger);
+            loader = new AofLoader(env, env.memory(), dataset, inProcessCalls, files, from, logger);
         }
 
         @Override
@@ -430,12 +431,17 @@ public final class AppendOnlyFile
 
     /** Implements {@code DEBUG LOADAOF}. Returns false if the AOF is missing or corrupt. */
     public boolean reload() {
+        return reload(env.memory());
+    }
+
+    /** Like {@link #reload()}, within another memory budget. */
+    public boolean reload(Memory memory) {
         writer.flushAndSync();
         dataset.clear();
         AofFiles found = new AofFiles(disk, config);
         try {
             found.readManifestAndUpgrade();
-            try (AofLoader loader = new AofLoader(env, dataset, inProcessCalls, found, null, line -> {})) {
+            try (AofLoader loader = new AofLoader(env, memory, dataset, inProcessCalls, found, null, line -> {})) {
                 loader.load(Long.MAX_VALUE);
                 return loader.foundAny();
             }
