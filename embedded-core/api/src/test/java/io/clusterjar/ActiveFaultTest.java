@@ -6,6 +6,7 @@ import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.internal.fault.spec.FaultTable;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.simulation.plan.FaultMix;
+import io.clusterjar.simulation.plan.FaultSpec;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -43,6 +44,10 @@ class ActiveFaultTest {
         checked.add(kind);
     }
 
+    private Fault inject(String text) {
+        return cluster.inject(FaultSpec.parse(text));
+    }
+
     @Test
     void shouldReportKindAndSidesWhenAnyFaultIsInjected() {
         Network network = cluster.network();
@@ -74,6 +79,10 @@ class ActiveFaultTest {
         check(a.crash(), Kind.CRASH, one);
         check(a.restartAtNewAddress(b), Kind.ADDRESS, "[node-1, node-2] []");
         check(a.holdLoading(LoadCause.RESTART), Kind.LOADING, one);
+        check(inject("damage-file node-1 mode=missing file=nodes.conf"), Kind.DAMAGE_FILE, one);
+        check(inject("lose-disk node-1"), Kind.LOSE_DISK, one);
+        check(inject("rollback-disk node-1"), Kind.ROLLBACK_DISK, one);
+        check(inject("drop-open node-1 client(app)"), Kind.DROP_OPEN, both);
 
         assertThat(EnumSet.complementOf(EnumSet.copyOf(checked)))
                 .filteredOn(kind -> FaultTable.of(kind).target() != Target.OPERATION)
