@@ -48,6 +48,24 @@ class EdgeSiteFaultsTest {
     }
 
     @Test
+    void shouldStayReadyAndReportANameWhileItsLastAnswerIsUsed() {
+        try (EdgeSite site = start()) {
+            Fault dns = inject(site, "dns node-1 name=node-5 fail=true");
+
+            site.deployment().await().untilAsserted(() -> assertThat(
+                            site.machine(0).health().reasons())
+                    .containsExactly(
+                            "the name node-5 does not resolve; its last known address 127.0.0.1 is still used"));
+            assertThat(site.machine(0).health().isReady()).isTrue();
+
+            dns.close();
+            site.deployment().await().untilAsserted(() -> assertThat(
+                            site.machine(0).health().reasons())
+                    .isEmpty());
+        }
+    }
+
+    @Test
     void shouldRejectWritesAndNotBeReadyWhenTheHeapIsFull() {
         try (EdgeSite site = start()) {
             Fault heap = inject(site, "full-heap all");

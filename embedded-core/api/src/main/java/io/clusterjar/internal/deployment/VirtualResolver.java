@@ -35,6 +35,12 @@ public final class VirtualResolver {
         return cache.resolve(host);
     }
 
+    /** See {@link NameResolver#problems}. */
+    public synchronized List<String> problems() {
+        queries.removeIf(this::answerIfDue);
+        return cache.problems();
+    }
+
     private void lookUp(String name, Consumer<List<String>> onAnswer) {
         Query query = new Query(name, runtime.time().nowNs(), onAnswer);
         if (!answerIfDue(query)) {

@@ -12,6 +12,8 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.internal.client.SocketConnection;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.deployment.VirtualResolver;
 import io.clusterjar.runtime.SystemNameService;
 import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.tls.TlsContexts;
@@ -46,9 +48,14 @@ public final class ClusterMember implements AutoCloseable {
         this.machine = machine;
         this.settings = settings;
         this.monitor = monitor;
-        accesses = shared
-                ? SiteAccess.factory(machine.nodes().get(0))
-                : () -> new SocketAccess(machine.names(), this::options);
+        if (shared) {
+            Server origin = machine.nodes().get(0);
+            VirtualResolver names = new VirtualResolver(machine.deployment(), origin.name());
+            monitor.addReasons(Impact.DEGRADED, names::problems);
+            accesses = () -> new SiteAccess(origin, names);
+        } else {
+            accesses = () -> new SocketAccess(machine.names(), this::options);
+        }
         access = accesses.get();
         driver = new ClusterDriver(settings, machine.nodes(), access, new ClusterReporter(monitor));
         thread = monitor.newThread("clusterjar-" + machine.name() + "-cluster", this::run);

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Reaches the nodes of a deployment that several machines share, in real or virtual time. A call fails if the virtual
@@ -32,13 +31,8 @@ final class SiteAccess implements NodeAccess {
         this(origin, new VirtualResolver(origin.deployment(), origin.name()));
     }
 
-    /** Returns a factory of accesses that share the machine's name cache. */
-    static Supplier<NodeAccess> factory(Server origin) {
-        VirtualResolver names = new VirtualResolver(origin.deployment(), origin.name());
-        return () -> new SiteAccess(origin, names);
-    }
-
-    private SiteAccess(Server origin, VirtualResolver names) {
+    /** Creates an access that shares the machine's name cache. */
+    SiteAccess(Server origin, VirtualResolver names) {
         this.names = names;
         this.origin = origin;
         deployment = origin.deployment();

@@ -5,6 +5,7 @@ import io.clusterjar.edge.EdgeHealth;
 import io.clusterjar.engine.util.Causes;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.runtime.NodeRuntime;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,7 @@ public final class Monitor implements AutoCloseable {
     private final EventLimiter limiter = new EventLimiter(event -> queues.forEach(queue -> queue.add(event)));
 
     private final Map<String, Problem> conditions = new ConcurrentSkipListMap<>();
+    private final List<Consumer<List<Problem>>> reasonSources = new CopyOnWriteArrayList<>();
     private final List<Meter> meters = new CopyOnWriteArrayList<>();
     private final Queue<Runnable> closeActions = new ConcurrentLinkedQueue<>();
     private volatile @Nullable NodeWatcher watcher;
@@ -87,6 +90,9 @@ public final class Monitor implements AutoCloseable {
         NodeWatcher started = new NodeWatcher(this, deployment, nodes);
         watcher = started.start();
         meters.addAll(started.meters());
+        NodeRuntime runtime = deployment.launcher().runtime();
+        addReasons(Impact.NOT_READY, runtime::bindProblems);
+        addReasons(Impact.DEGRADED, runtime.names()::problems);
         collectHealth(); // the first execution loads classes and links code, which fails when the heap is full
         Causes.prepareToCatch(RuntimeException.class, Error.class);
         healthAfter(new OutOfMemoryError("warm-up"));
@@ -139,6 +145,11 @@ public final class Monitor implements AutoCloseable {
         conditions.put(key, new Problem(impact, text));
     }
 
+    /** Adds the reasons that {@code texts} returns to each health. It must be thread-safe and must not block. */
+    public void addReasons(Impact impact, Supplier<List<String>> texts) {
+        reasonSources.add(problems -> texts.get().forEach(text -> problems.add(new Problem(impact, text))));
+    }
+
     /** Removes the reason with a key, if there is one. */
     public void clearCondition(String key) {
         conditions.remove(key);
@@ -163,6 +174,7 @@ public final class Monitor implements AutoCloseable {
     private EdgeHealth collectHealth() {
         List<Problem> problems = liveness.problems(System.nanoTime());
         problems.addAll(conditions.values());
+        reasonSources.forEach(source -> source.accept(problems));
         NodeWatcher nodes = watcher;
         if (nodes == null) {
             return HealthReport.of(problems, Optional.empty());

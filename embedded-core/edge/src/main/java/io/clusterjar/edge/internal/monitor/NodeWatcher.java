@@ -104,8 +104,6 @@ final class NodeWatcher implements DeploymentListener {
         sampledHeartbeatNs = runtime.time().heartbeatNs();
         List<Problem> problems = monitor.liveness().problems(System.nanoTime());
         problems.addAll(certificateProblems());
-        runtime.bindProblems().forEach(text -> problems.add(new Problem(Impact.NOT_READY, text)));
-        runtime.names().problems().forEach(text -> problems.add(new Problem(Impact.DEGRADED, text)));
         machineEvents.update(problems);
         monitor.deliverDueEvents();
     }
@@ -170,8 +168,6 @@ final class NodeWatcher implements DeploymentListener {
             problems.addAll(node.latest().problems());
         }
         problems.addAll(certificateProblems());
-        runtime.bindProblems().forEach(text -> problems.add(new Problem(Impact.NOT_READY, text)));
-        runtime.names().problems().forEach(text -> problems.add(new Problem(Impact.DEGRADED, text)));
         stallProblem(Duration.ofNanos(stalledNs()), mayBeLoading()).ifPresent(problems::add);
         return problems;
     }
