@@ -56,7 +56,7 @@ final class DeferredBind implements Runnable {
         return address.host().indexOf(':') >= 0 ? address : new Address(known.get(0), address.port());
     }
 
-    /** Returns true if no port at all can be bound at the host. The text of a failure is localised, so it cannot tell. */
+    /** Returns true if no port can be bound at the host. It probes, because the text of a failure is localised. */
     static boolean isUnassigned(NameResolver names, Address address) {
         try {
             Closeables.close(TcpListener.bind(withIp(names, address).host(), 0));

@@ -47,7 +47,7 @@ public final class StartChecks {
         }
     }
 
-    /** Looks up the host names in {@code bind} on the starting thread, because the event loop must not wait for them. */
+    /** Looks up the host names in {@code bind} on the starting thread, so that no event loop waits for them. */
     public static void resolveBindNames(LaunchSpec launch, NameResolver names) {
         for (String entry :
                 launch.definitions().get(0).config().text(ConfigKey.BIND).split(" ")) {

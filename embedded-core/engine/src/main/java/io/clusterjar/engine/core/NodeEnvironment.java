@@ -46,8 +46,8 @@ public final class NodeEnvironment {
 
     /**
      * Returns the clock for failure detection, elections, and the timeouts of replication and clients. As in Redis, it
-     * is the wall clock, except on an edge node, where it {@linkplain Clock#steady never steps}. Key expiry must not use
-     * it.
+     * is the wall clock, except on an edge node, where it {@linkplain Clock#steady never steps}. Key expiry must not
+     * use it.
      */
     public Clock steadyClock() {
         return steadyClock;

@@ -19,8 +19,8 @@ public interface Net {
     Binding listen(Listener listener, StreamAcceptor acceptor);
 
     /**
-     * Like {@link #listen}, but on an edge machine, an address that the machine does not have yet is bound as soon as it
-     * has.
+     * Like {@link #listen}, but on an edge machine, an address that the machine does not have yet is bound as soon as
+     * it has.
      */
     default Binding listenWhenAssigned(Listener listener, StreamAcceptor acceptor) {
         return listen(listener, acceptor);

@@ -23,8 +23,8 @@ public interface Clock {
     }
 
     /**
-     * Returns a clock that never steps. Its wall time starts at the runtime's, and then follows monotonic time. From the
-     * first call on, the node must measure its timeouts with that clock, because a step of the wall clock no longer
+     * Returns a clock that never steps. Its wall time starts at the runtime's, and then follows monotonic time. From
+     * the first call on, the node must measure its timeouts with that clock, because a step of the wall clock no longer
      * causes a {@linkplain Skippable#onClockShifted shift}.
      */
     default Clock steady() {
