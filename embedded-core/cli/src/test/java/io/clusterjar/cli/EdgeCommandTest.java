@@ -119,6 +119,30 @@ class EdgeCommandTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void shouldServeEverySlotAfterAcceptingTheLossOfAMachine() throws Exception {
+        int port = freeClusterPort();
+        String first = LOOPBACK + ":" + port;
+        String peers = "--peers=" + first + "," + LOOPBACK + ":" + (port + 1);
+        try (Invocation a = edge("a", Map.of(), "--port=" + port, "--replicas=0", peers);
+                Jedis survivor = new Jedis(LOOPBACK, portOf(a))) {
+            try (Invocation b = edge("b", Map.of(), "--port=" + (port + 1), "--replicas=0", peers)) {
+                a.awaitOutput("the cluster is up");
+                b.awaitOutput("the cluster is up");
+            }
+
+            assertThat(Invocation.start(home, "edge", "accept-data-loss", "--member", first)
+                            .succeeds())
+                    .startsWith("Every slot is served");
+
+            assertThat(survivor.clusterNodes().lines())
+                    .singleElement()
+                    .asString()
+                    .endsWith(" 0-16383");
+        }
+    }
+
     private Invocation change(String command, String peer, String member, String password) {
         return Invocation.start(
                 Map.of("CLUSTERJAR_HOME", home.toString(), "CLUSTERJAR_EDGE_MEMBER_PASSWORD", password),
@@ -132,6 +156,7 @@ class EdgeCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             edge add-machine d:1                         | --member is required
+            edge accept-data-loss                        | --member is required
             edge add-machine d:1 --member a              | --member=a must have the form HOST:PORT
             edge remove-machine --member a:1             | Missing required parameter: 'HOST:PORT'
             edge --password x remove-machine d:1         | --password does not apply to remove-machine

@@ -16,18 +16,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** The commands {@code edge add-machine} and {@code edge remove-machine}, which change a running cluster. */
+/** The subcommands of {@code edge} that change a running cluster. */
 @Command(sortOptions = false, abbreviateSynopsis = true)
 final class MachineCommand implements Callable<Integer> {
     private final Context context;
     private final BiConsumer<Upstream, String> change;
     private final String result;
     private final CommandSpec spec;
-
-    @Parameters(paramLabel = "HOST:PORT", description = "The machine, as in --peers.")
-    private String peer = "";
 
     private MachineCommand(Context context, BiConsumer<Upstream, String> change, String result) {
         this.context = context;
@@ -39,26 +36,49 @@ final class MachineCommand implements Callable<Integer> {
 
     static void addTo(CommandSpec edge, Context context) {
         new MachineCommand(context, EdgeCluster::addMachine, "Added %s. Add it to --peers on the other machines.")
-                .register(
+                .registerWithMachine(
                         edge,
                         "add-machine",
                         "Give a new machine its share of the slots and replicas.",
                         "Start it first, with --peers that list it and the existing machines.");
         new MachineCommand(context, EdgeCluster::removeMachine, "Removed %s. Stop it, and remove it from --peers.")
-                .register(
+                .registerWithMachine(
                         edge,
                         "remove-machine",
                         "Move the slots and replicas of a machine to the others.",
                         "The machine can be down, if its masters have failed over.");
+        new MachineCommand(
+                        context,
+                        (member, none) -> EdgeCluster.acceptDataLoss(member),
+                        "Every slot is served. Empty the directories of the missing machines before they start again.")
+                .register(
+                        edge,
+                        "accept-data-loss",
+                        "",
+                        "Serve every slot without the machines that do not answer.",
+                        "This can lose confirmed writes. Run it only if health names it, and those machines will not"
+                                + " return.");
     }
 
-    private void register(CommandSpec edge, String name, String summary, String condition) {
+    private void registerWithMachine(CommandSpec edge, String name, String summary, String condition) {
+        spec.addPositional(PositionalParamSpec.builder()
+                .index("0")
+                .arity("1")
+                .required(true)
+                .type(String.class)
+                .paramLabel("HOST:PORT")
+                .description("The machine, as in --peers.")
+                .build());
+        register(edge, name, " d:6379", summary, condition + " After a failure, run the command again to continue.");
+    }
+
+    private void register(CommandSpec edge, String name, String example, String... description) {
         spec.usageMessage()
-                .description(summary, condition + " After a failure, run the command again to continue.")
+                .description(description)
                 .footer(
                         "",
                         "Example:",
-                        "  clusterjar edge " + name + " d:6379 --member a:6379 --member-password-file secret");
+                        "  clusterjar edge " + name + example + " --member a:6379 --member-password-file secret");
         edge.addSubcommand(name, spec);
     }
 
@@ -69,6 +89,9 @@ final class MachineCommand implements Callable<Integer> {
                 throw new UsageException(option.longestName() + " does not apply to " + spec.name());
             }
         }
+        String peer = spec.positionalParameters().isEmpty()
+                ? ""
+                : spec.positionalParameters().get(0).getValue();
         try {
             change.accept(EdgeFlags.read(spec, EdgeOptions.MEMBER, context).member(), peer);
         } catch (IllegalArgumentException e) {
