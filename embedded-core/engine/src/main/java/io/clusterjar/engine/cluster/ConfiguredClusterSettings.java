@@ -52,6 +52,11 @@ final class ConfiguredClusterSettings implements ClusterSettings {
     }
 
     @Override
+    public boolean isSite() {
+        return config.siteCopies() > 0;
+    }
+
+    @Override
     public long nodeTimeoutMs() {
         return config.number(ConfigKey.CLUSTER_NODE_TIMEOUT);
     }

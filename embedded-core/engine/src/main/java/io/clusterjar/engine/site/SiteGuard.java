@@ -267,6 +267,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             case LOST -> master.setLost(Term.parseIds(arguments.get(0)));
             case MEMBERS -> master.changeMembers(Ballot.parse(arguments.get(0)), Term.parseIds(arguments.get(1)));
             case RAISE -> raiseEpoch(Long.parseLong(arguments.get(0)));
+            case REJOIN -> rejoin(arguments.get(0));
             case RECONNECT -> replication.reconnect();
         }
         update(false);
@@ -299,6 +300,14 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             update(false);
         }
         return master.awaitTerm(call);
+    }
+
+    private void rejoin(String masterId) {
+        KnownNode node = cluster.state().lookup(masterId);
+        if (node != null && node.isMaster() && myself().isReplica()) {
+            cluster.stateMachine().membership().replicate(node);
+            cluster.stateMachine().runDeferred(engine.env().steadyMs());
+        }
     }
 
     private void raiseEpoch(long above) {

@@ -23,6 +23,8 @@ public enum SiteRequest {
     MEMBERS,
     /** {@code EPOCH}: gives a master a config epoch above this one and all that it knows. */
     RAISE,
+    /** {@code NODE_ID}: gives a replica another master. Unlike {@code CLUSTER REPLICATE}, it keeps its position. */
+    REJOIN,
     /** Replaces a replica's connection to its master. */
     RECONNECT;
 

@@ -27,6 +27,9 @@ final class ClusterDriver {
     /** Redis abandons a manual failover after five seconds. */
     private static final long FAILOVER_RETRY_MS = 6000;
 
+    /** Leaves time for the ten round trips of a replica's handshake on a slow link. */
+    private static final long RECONNECT_RETRY_MS = 15_000;
+
     /** Receives what the driver does. */
     interface Listener {
         void onStep(Server node, String text, boolean warning);
@@ -55,13 +58,17 @@ final class ClusterDriver {
     private @Nullable Address own;
     private String pending = "starting";
     private long changedAtMs;
+    private boolean closing;
 
     ClusterDriver(ClusterSettings settings, List<Server> nodes, NodeAccess access, Listener listener) {
         this.settings = settings;
         this.nodes = nodes;
         this.access = access;
         this.listener = listener;
-        observer = new Observer(settings, access);
+        observer = new Observer(
+                settings,
+                access,
+                () -> nodes.stream().filter(Server::isRunning).map(Server::id).toList());
         nodeTimeoutMs = Long.parseLong(nodes.get(0).managedNode().initialParameter("cluster-node-timeout"));
         resizes = new ResizeDriver(settings, access, nodeTimeoutMs);
     }
@@ -174,14 +181,21 @@ final class ClusterDriver {
                 && nowMs - replicaSinceMs.getOrDefault(step.node().id(), nowMs) < 2 * nodeTimeoutMs;
     }
 
+    private long retryDelayMs(Step step) {
+        if (step.isManualFailover() && !closing) {
+            // A replica stands for election at most once in four node timeouts, but each attempt pauses its master.
+            return 4 * nodeTimeoutMs + FAILOVER_RETRY_MS;
+        } else if (step.isReconnect()) {
+            return RECONNECT_RETRY_MS;
+        }
+        return step.command().contains("FAILOVER") ? FAILOVER_RETRY_MS : RETRY_MS;
+    }
+
     /** Sends a step and returns true, unless it was sent recently and may still take effect. */
     private boolean send(Step step) throws IOException {
         long nowMs = access.nowMs();
         retryAtMs.values().removeIf(atMs -> atMs <= nowMs);
-        // A replica stands for election at most once in four node timeouts, but each attempt pauses its master.
-        long delayMs = step.isManualFailover()
-                ? 4 * nodeTimeoutMs + FAILOVER_RETRY_MS
-                : step.command().contains("FAILOVER") ? FAILOVER_RETRY_MS : RETRY_MS;
+        long delayMs = retryDelayMs(step);
         String key = keyOf(step);
         if (retryAtMs.putIfAbsent(key, nowMs + delayMs) != null) {
             return false;
@@ -205,6 +219,7 @@ final class ClusterDriver {
      */
     String handOver() throws InterruptedException {
         long deadlineMs = access.nowMs() + HANDOVER_LIMIT.toMillis();
+        closing = true;
         if (!mark(Peer.State.CLOSING)) {
             return "";
         }

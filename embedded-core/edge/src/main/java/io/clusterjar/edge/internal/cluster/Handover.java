@@ -42,7 +42,11 @@ final class Handover {
                         List.of(Step.of(successor.get(), "takes over " + slots, "FAILOVER")),
                         "the failover of " + slots);
             } else if (!reachable.isEmpty()) {
-                plan = Plan.waiting("a replica of " + slots + " to be in sync");
+                NodeReport report = seen.report(master.id());
+                List<Step> repairs = report == null || !report.is(CopyStatus.State.ACTIVE)
+                        ? List.of()
+                        : Members.reconnects(seen, report);
+                plan = new Plan(repairs, "a replica of " + slots + " to be in sync").and(plan);
             }
         }
         return plan;

@@ -59,11 +59,41 @@ final class Leadership {
             }
         }
         for (NodeReport node : seen.reports()) {
-            if (node.is(State.HELD) && !inShards.contains(node.id())) {
+            ClusterNodesEntry home = homeOfStray(seen, node);
+            if (home != null) {
+                plan = plan.and(new Plan(
+                        List.of(Step.of(node, "", SiteRequest.REJOIN, home.id()).after(1)),
+                        node.address() + " follows a former master of " + Observation.nameOf(home)));
+            } else if (node.is(State.HELD) && !inShards.contains(node.id())) {
                 plan = plan.and(new Plan(releaseStray(seen, node), node.address() + " is looking for its shard"));
             }
         }
         return plan;
+    }
+
+    /**
+     * Returns the master that has the history of a replica whose own master has no slots, or null. In Redis, a delayed
+     * packet can send a replica back to its former master.
+     */
+    static @Nullable ClusterNodesEntry homeOfStray(Observation seen, NodeReport node) {
+        Term term = node.term();
+        String masterId = node.self().masterId();
+        if (term == null
+                || node.self().isMaster()
+                || Stream.concat(seen.owners().stream(), seen.lostNodes().stream())
+                        .anyMatch(owner -> owner.id().equals(masterId) && seen.ownsSlots(owner))) {
+            return null;
+        }
+        for (ClusterNodesEntry owner : seen.owners()) {
+            NodeReport report = seen.report(owner.id());
+            boolean related = report != null && report.position() != null
+                    ? !CopyPosition.areUnrelated(report.position(), node.position())
+                    : term.everyMember().contains(Term.memberOf(owner.id()));
+            if (related && seen.ownsSlots(owner)) {
+                return owner;
+            }
+        }
+        return null;
     }
 
     /** Releases a node whose shard has no slots. A master that has been replaced waits until gossip demotes it. */
@@ -119,8 +149,22 @@ final class Leadership {
             }
             return "a copy of " + name() + " expects another master";
         }
+        if (hasAbsentRival() && seen.hasQuorum() && agreeOnSlots(master)) {
+            steps.add(
+                    Step.of(master, "raises its epoch above that of a missing master", SiteRequest.RAISE, owner.epoch())
+                            .after(1));
+        }
         copies.forEach(copy -> release(copy, master.is(State.ACTIVE) ? 0 : patience(master)));
         return master.is(State.ACTIVE) ? "" : obstacle(master);
+    }
+
+    /** Two takeovers can choose the same epoch. Redis resolves that only while both masters can reach each other. */
+    private boolean hasAbsentRival() {
+        return seen.owners().stream().anyMatch(other -> isAbsentRival(other) && Observation.overlap(other, owner));
+    }
+
+    private boolean isAbsentRival(ClusterNodesEntry other) {
+        return master != null && other.epoch() == owner.epoch() && seen.report(other.id()) == null;
     }
 
     private String replaceMaster() {
@@ -184,6 +228,7 @@ final class Leadership {
                         .noneMatch(other -> copy.record() == null // otherwise the records decide
                                 && !other.id().equals(owner.id())
                                 && other.epoch() >= owner.epoch()
+                                && !isAbsentRival(other)
                                 && Observation.overlap(other, known));
     }
 

@@ -4,7 +4,9 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.site.CopyStatus;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.io.IOException;
+import java.util.stream.Stream;
 
 /** Executes the plans that the drivers would follow if every unreachable machine had lost its disk. */
 final class LossAcceptance {
@@ -46,6 +48,17 @@ final class LossAcceptance {
         } else if (real.reports().stream().noneMatch(NodeReport::knowsCluster)) {
             throw new ClusterjarException(FAILURE + "no reachable machine has been part of a cluster");
         }
+        String conflict = SiteIdentity.conflict(real.reports());
+        if (!conflict.isEmpty()) {
+            throw new ClusterjarException(FAILURE + conflict);
+        }
+        for (NodeReport node : real.reports()) {
+            for (ClusterNodesEntry other : node.view()) {
+                if (real.report(other.id()) == null && isAlive(other)) {
+                    return other.address() + " does not answer here, but " + node.address() + " is connected to it";
+                }
+            }
+        }
         Observation seen = real.withoutTheRest();
         if (seen.lostNodes().isEmpty() && isServed(seen)) {
             return "";
@@ -61,6 +74,11 @@ final class LossAcceptance {
             return String.valueOf(e.getMessage());
         }
         return plan.isSettled() ? "a slot has no master" : plan.pending();
+    }
+
+    private static boolean isAlive(ClusterNodesEntry node) {
+        return node.connected()
+                && Stream.of("fail", "fail?", "noaddr", "handshake").noneMatch(node::hasFlag);
     }
 
     private static boolean isServed(Observation seen) {

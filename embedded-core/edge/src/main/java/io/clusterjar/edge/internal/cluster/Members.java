@@ -34,17 +34,24 @@ final class Members {
                     .after(lost.isEmpty() ? 0 : 1));
         }
         if (master.is(State.ACTIVE)) {
-            for (NodeReport replica : replicasOf(seen, master)) {
-                if (replica.is(State.REPLICA) && !status.moving().contains(replica.member())) {
-                    steps.add(Step.of(replica, "", SiteRequest.RECONNECT).after(1));
-                }
-            }
+            reconnects(seen, master).forEach(step -> steps.add(step.after(1)));
             List<String> wanted = choose(seen, master, term, copies, null);
             if (!term.isChanging() && !wanted.equals(term.members())) {
                 steps.add(change(master, term, wanted));
             }
         }
         return new Plan(steps, steps.isEmpty() && !term.isChanging() ? "" : changing(master.self()));
+    }
+
+    /** Returns a step for each replica of which a master gets no acknowledgement. */
+    static List<Step> reconnects(Observation seen, NodeReport master) {
+        CopyStatus status = master.status();
+        return replicasOf(seen, master).stream()
+                .filter(replica -> replica.is(State.REPLICA)
+                        && status != null
+                        && !status.moving().contains(replica.member()))
+                .map(replica -> Step.of(replica, "", SiteRequest.RECONNECT))
+                .toList();
     }
 
     static String changing(ClusterNodesEntry master) {

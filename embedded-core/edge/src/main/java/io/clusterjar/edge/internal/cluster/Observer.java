@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the machines and reads the state of their nodes. Used by one thread at a time. */
@@ -28,6 +29,7 @@ final class Observer {
 
     private final ClusterSettings settings;
     private final NodeAccess access;
+    private final Supplier<List<String>> ownIds;
     /** The machines that are in the cluster but not among the peers. */
     private final Set<Address> added = new TreeSet<>(ORDER);
 
@@ -36,6 +38,12 @@ final class Observer {
     private boolean loading;
 
     Observer(ClusterSettings settings, NodeAccess access) {
+        this(settings, access, List::of);
+    }
+
+    /** Creates an observer that ignores the machines of other sites than that of {@code ownIds}. */
+    Observer(ClusterSettings settings, NodeAccess access, Supplier<List<String>> ownIds) {
+        this.ownIds = ownIds;
         this.settings = settings;
         this.access = access;
     }
@@ -69,8 +77,20 @@ final class Observer {
             }
         }
         machines.sort(Comparator.comparing(Peer::address, ORDER));
+        removeStrangers(machines, reports, missing);
         Observation seen = new Observation(machines, reports, missing, loading);
         return updateAdded(seen, addresses) ? observe(own) : seen;
+    }
+
+    /** Treats a machine of another site like one that does not answer. It may have taken the address of one. */
+    private void removeStrangers(List<Peer> machines, List<NodeReport> reports, List<String> missing) {
+        List<NodeReport> strangers = SiteIdentity.strangers(reports, ownIds.get());
+        for (Peer machine : machines) {
+            if (strangers.stream().anyMatch(node -> machine.nodes().contains(node.address()))) {
+                reports.removeIf(node -> machine.nodes().contains(node.address()));
+                missing.add(machine.address().toBracketedString() + " (" + SiteIdentity.STRANGER + ")");
+            }
+        }
     }
 
     private Peer read(Address first, List<NodeReport> reports, List<String> missing) {

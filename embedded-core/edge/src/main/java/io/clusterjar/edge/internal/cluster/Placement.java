@@ -137,7 +137,9 @@ final class Placement {
         for (NodeReport node : seen.reports()) {
             String masterId = node.self().masterId();
             NodeReport master = seen.report(masterId);
-            if (seen.isLost(masterId)) {
+            if (Leadership.homeOfStray(seen, node) != null) {
+                none = false;
+            } else if (seen.isLost(masterId)) {
                 none = false;
                 if (!node.knowsOwner(masterId)) {
                     steps.add(release(node));

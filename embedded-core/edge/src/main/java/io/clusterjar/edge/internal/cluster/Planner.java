@@ -6,12 +6,9 @@ import io.clusterjar.engine.slot.SlotSpan;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the next commands from an observation, without I/O and without memory. Machines that observe the same state
@@ -29,10 +26,17 @@ final class Planner {
                     seen.duplicate() + " have the same node ID, so the directory of one machine is a copy of"
                             + " the other's. Stop that machine and empty its directory");
         }
-        return Leadership.plan(seen)
-                .and(layout(seen, replicas))
-                .and(Members.plan(seen, replicas))
-                .and(Ownership.plan(seen));
+        String conflict = SiteIdentity.conflict(seen.reports());
+        if (!conflict.isEmpty()) {
+            return Plan.waiting(conflict);
+        }
+        Plan plan = Leadership.plan(seen).and(layout(seen, replicas)).and(Members.plan(seen, replicas)).and(Ownership.plan(seen));
+        return seen.missing().stream()
+                .filter(text ->
+                        text.contains(SiteIdentity.STRANGER) && !plan.pending().contains(text))
+                .findFirst()
+                .map(text -> new Plan(plan.steps(), plan.isSettled() ? text : text + "; " + plan.pending()))
+                .orElse(plan);
     }
 
     private static Plan layout(Observation seen, int replicas) {
@@ -40,11 +44,6 @@ final class Planner {
                 seen.reports().stream().filter(NodeReport::knowsCluster).toList();
         if (joined.isEmpty() && !seen.isComplete()) {
             return Plan.waiting("the cluster forms once all peers are reachable: " + missing(seen));
-        }
-        NodeReport stranger = findOtherCluster(joined);
-        if (stranger != null) {
-            return Plan.waiting(joined.get(0).address() + " and " + stranger.address()
-                    + " belong to different clusters. Correct the peers, or empty the directory of one machine");
         }
         List<Step> epochs = joined.isEmpty() ? firstEpochs(seen) : List.of();
         if (!epochs.isEmpty()) {
@@ -106,19 +105,6 @@ final class Planner {
             }
         }
         return steps;
-    }
-
-    /** Returns a node that no chain of shared node IDs connects with the first, or null. */
-    private static @Nullable NodeReport findOtherCluster(List<NodeReport> joined) {
-        Set<String> ids = new HashSet<>();
-        List<NodeReport> rest = new ArrayList<>(joined);
-        for (int i = 0; i < rest.size(); i++) {
-            if (ids.isEmpty() || rest.get(i).view().stream().anyMatch(entry -> ids.contains(entry.id()))) {
-                rest.remove(i).view().forEach(entry -> ids.add(entry.id()));
-                i = -1;
-            }
-        }
-        return rest.isEmpty() ? null : rest.get(0);
     }
 
     /** Gives each new node its own epoch, as {@code redis-cli --cluster create} does. */

@@ -38,6 +38,10 @@ record Step(NodeReport node, List<String> command, String event, int patience) {
         return command.equals(List.of("CLUSTER", "FAILOVER"));
     }
 
+    boolean isReconnect() {
+        return command.equals(SiteRequest.RECONNECT.command());
+    }
+
     /** Returns true for a change of role that Redis saves without an fsync. */
     boolean needsFsync() {
         return command.contains("REPLICATE") || command.contains("ADDSLOTSRANGE");

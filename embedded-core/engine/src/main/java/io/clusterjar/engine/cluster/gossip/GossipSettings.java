@@ -76,6 +76,11 @@ public interface GossipSettings {
         return true;
     }
 
+    /** Returns true on an edge site, whose machines can take over each other's addresses. */
+    default boolean isSite() {
+        return false;
+    }
+
     /** Returns false after {@code DEBUG DISABLE-CLUSTER-RECONNECTION 1}. */
     default boolean reconnects() {
         return true;

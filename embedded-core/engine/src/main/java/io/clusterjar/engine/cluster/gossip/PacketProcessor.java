@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Processes received bus packets ({@code clusterProcessPacket}). */
 final class PacketProcessor {
-    private static final long FUTURE_TOLERANCE_MS = 500;
-
     private final Membership membership;
     private final ClusterState state;
     private final GossipSettings settings;
@@ -19,6 +17,7 @@ final class PacketProcessor {
     private final BusSender sender;
     private final SlotClaims slots;
     private final RoleChanges roles;
+    private final GossipReader gossip;
     private final BusCounters counters;
 
     PacketProcessor(
@@ -41,6 +40,7 @@ final class PacketProcessor {
         this.slots = slots;
         this.counters = counters;
         roles = new RoleChanges(state, settings, slots, trace);
+        gossip = new GossipReader(membership, state, settings, trace, random);
     }
 
     void handle(BusLink link, byte[] bytes, int offset, int length, long nowMs) {
@@ -50,6 +50,18 @@ final class PacketProcessor {
             return;
         }
         KnownNode from = senderOf(link, packet);
+        if (from != null
+                && settings.isSite()
+                && !from.inHandshake()
+                && !from.id().equals(packet.sender)) {
+            // Redis would first take the epoch in the header for that of the node that had this address.
+            if (link.inbound()) {
+                link.close();
+            } else {
+                onOtherNodeAnswered(link, from, packet.sender, nowMs);
+            }
+            return;
+        }
         if (from != null) {
             if ((packet.messageFlags & BusPacket.EXT_DATA) != 0) {
                 from.markExtensionsSupported();
@@ -142,7 +154,7 @@ final class PacketProcessor {
         }
         readSlots(from, packet, wasReplica && from.isMaster());
         resolveEpochCollision(from, packet);
-        readGossip(packet, bytes, from, nowMs);
+        gossip.read(packet, bytes, from, nowMs);
         readExtensions(packet, from, nowMs);
     }
 
@@ -178,7 +190,7 @@ final class PacketProcessor {
                 link.attachSender(node);
             }
         }
-        readGossip(packet, bytes, link.node(), nowMs);
+        gossip.read(packet, bytes, link.node(), nowMs);
     }
 
     /** Completes a handshake on an outbound link, or checks the sender's ID. Returns false to discard the packet. */
@@ -201,15 +213,19 @@ final class PacketProcessor {
             }
             state.defer(ClusterTodo.SAVE);
         } else if (!linkNode.id().equals(packet.sender)) {
-            linkNode.clearAddress();
-            link.close();
-            state.defer(ClusterTodo.SAVE);
-            if (settings.has(ClusterFeature.REPLACED_NODES_FAIL) && !linkNode.isFailed()) {
-                membership.markFailed(linkNode, "node " + packet.sender + " answers at its address", nowMs);
-            }
+            onOtherNodeAnswered(link, linkNode, packet.sender, nowMs);
             return false;
         }
         return true;
+    }
+
+    private void onOtherNodeAnswered(BusLink link, KnownNode expected, String otherId, long nowMs) {
+        expected.clearAddress();
+        link.close();
+        state.defer(ClusterTodo.SAVE);
+        if (settings.has(ClusterFeature.REPLACED_NODES_FAIL) && !expected.isFailed()) {
+            membership.markFailed(expected, "node " + otherId + " answers at its address", nowMs);
+        }
     }
 
     private void updateAddress(KnownNode node, BusLink link, BusPacket packet) {
@@ -301,74 +317,6 @@ final class PacketProcessor {
         }
         trace.log("WARNING: configEpoch collision with node " + from.id() + ". configEpoch set to "
                 + myself.configEpoch());
-    }
-
-    private void readGossip(BusPacket packet, byte[] bytes, @Nullable KnownNode from, long nowMs) {
-        int at = packet.gossipOffset;
-        @Nullable KnownNode[] found = state.lookupAll(bytes, at, packet.gossipCount);
-        for (int i = 0; i < packet.gossipCount; i++, at += BusCodec.GOSSIP_BYTES) {
-            KnownNode node = found[i];
-            if (node != null) {
-                applyGossip(node, packet, bytes, at, from, nowMs);
-            } else if (from != null) {
-                addGossipedNode(BusCodec.gossipAt(bytes, at, packet.tls), nowMs);
-            }
-        }
-    }
-
-    private void addGossipedNode(GossipEntry entry, long nowMs) {
-        if ((entry.flags() & NodeFlag.NOADDR) == 0
-                && NodeIds.isValid(entry.id())
-                && NodeIds.isSafeText(entry.ip())
-                && state.lookup(entry.id()) == null // an earlier entry of this packet may have added it
-                && !state.blacklist().contains(entry.id(), nowMs)) {
-            int flags = entry.flags() & ~(NodeFlag.MYSELF | NodeFlag.EXTENSIONS);
-            KnownNode added = state.create(entry.id(), NodeIds.random(random), flags, nowMs);
-            added.updateAddress(entry.ip(), entry.port(), entry.tlsPort(), entry.busPort());
-        }
-    }
-
-    private void applyGossip(
-            KnownNode node, BusPacket packet, byte[] bytes, int at, @Nullable KnownNode from, long nowMs) {
-        int flags = BusCodec.gossipFlags(bytes, at);
-        boolean failing = (flags & (NodeFlag.FAIL | NodeFlag.PFAIL)) != 0;
-        if (from != null && !node.isMyself() && readsFailuresOf(from)) {
-            if (failing) {
-                if (membership.reportsFailures(from) && node.addFailureReport(from, nowMs)) {
-                    trace.onFailureReport(from, node, true);
-                }
-                membership.markFailedIfQuorum(node, nowMs);
-            } else if (node.removeFailureReport(from)) {
-                trace.onFailureReport(from, node, false);
-            }
-        }
-        if (!failing && node.pingSentMs() == 0 && node.countFailureReports(nowMs, settings.nodeTimeoutMs() * 2) == 0) {
-            long pongMs = BusCodec.gossipPongS(bytes, at) * 1000;
-            if (settings.sharesClock() && pongMs <= nowMs + FUTURE_TOLERANCE_MS) {
-                node.onGossipedPong(pongMs);
-            }
-        }
-        if (node.hasFlag(NodeFlag.FAIL | NodeFlag.PFAIL) && !failing && (flags & NodeFlag.NOADDR) == 0) {
-            updateAddressFromGossip(node, BusCodec.gossipAt(bytes, at, packet.tls));
-        }
-    }
-
-    /** In Valkey, a node that has lost its vote can still withdraw its reports. */
-    private boolean readsFailuresOf(KnownNode from) {
-        return from.isMaster() || settings.has(ClusterFeature.FAILURE_REPORTS_OF_VOTERS);
-    }
-
-    /** Updates the address of an unreachable node from a peer that can reach it. */
-    private static void updateAddressFromGossip(KnownNode node, GossipEntry entry) {
-        if (!NodeIds.isSafeText(entry.ip())) {
-            return;
-        }
-        if (!node.ip().equalsIgnoreCase(entry.ip())
-                || node.port() != entry.port()
-                || node.tlsPort() != entry.tlsPort()
-                || node.busPort() != entry.busPort()) {
-            node.updateAddress(entry.ip(), entry.port(), entry.tlsPort(), entry.busPort());
-        }
     }
 
     private void readExtensions(BusPacket packet, KnownNode from, long nowMs) {

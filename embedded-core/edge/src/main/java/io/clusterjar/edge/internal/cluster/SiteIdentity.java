@@ -1,0 +1,48 @@
+package io.clusterjar.edge.internal.cluster;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Tells sites apart. A site is identified by the IDs of its nodes, which each directory stores in {@code nodes.conf}.
+ * Two nodes belong to one site if a chain of shared IDs connects their views.
+ */
+final class SiteIdentity {
+    /** The cause for which a machine of another site counts as missing. */
+    static final String STRANGER = "has the directory of another site; correct the peers, or empty that directory";
+
+    private SiteIdentity() {}
+
+    /** Returns the nodes of other sites than that of {@code ownIds}. A node that has joined no site has no strangers. */
+    static List<NodeReport> strangers(List<NodeReport> reports, Collection<String> ownIds) {
+        List<NodeReport> rest = new ArrayList<>(
+                reports.stream().filter(NodeReport::knowsCluster).toList());
+        if (rest.stream().noneMatch(node -> ownIds.contains(node.id()))) {
+            return List.of();
+        }
+        Set<String> ids = new HashSet<>(ownIds);
+        for (int i = 0; i < rest.size(); i++) {
+            if (rest.get(i).view().stream().anyMatch(entry -> ids.contains(entry.id()))) {
+                rest.remove(i).view().forEach(entry -> ids.add(entry.id()));
+                i = -1;
+            }
+        }
+        return rest;
+    }
+
+    /** Returns the reason for doing nothing if the reports are of several sites, or else an empty string. */
+    static String conflict(List<NodeReport> reports) {
+        List<NodeReport> joined =
+                reports.stream().filter(NodeReport::knowsCluster).toList();
+        List<NodeReport> others = joined.isEmpty()
+                ? List.of()
+                : strangers(joined, List.of(joined.get(0).id()));
+        return others.isEmpty()
+                ? ""
+                : joined.get(0).address() + " and " + others.get(0).address()
+                        + " belong to different clusters. Correct the peers, or empty the directory of one machine";
+    }
+}
