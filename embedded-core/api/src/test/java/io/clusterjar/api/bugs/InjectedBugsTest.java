@@ -115,17 +115,12 @@ class InjectedBugsTest {
             case FEEDS_REPLICAS_LATE -> Scenario.mix(1, "replicas-are-fed-first");
             case KEEPS_THE_OLD_EPOCH -> Scenario.mix(2, "one-owner-per-epoch");
             case ACCEPTS_STALE_EPOCH -> Scenario.mix(2, "epochs-never-step-back");
-            case SENTINEL_VOTES_TWICE,
-                    SENTINEL_DOES_NOT_PERSIST_VOTE,
-                    SENTINEL_NEEDS_NO_MAJORITY,
-                    SENTINEL_ACCEPTS_STALE_HELLO,
-                    SENTINEL_DOES_NOT_DEMOTE ->
-                throw new IllegalArgumentException(bug + " is hunted in InjectedSentinelBugsTest");
+            default -> throw new IllegalArgumentException(bug + " has no scenario in a cluster of test nodes");
         };
     }
 
     @ParameterizedTest
-    @EnumSource(value = InjectedBug.class, names = "SENTINEL_.*", mode = EnumSource.Mode.MATCH_NONE)
+    @EnumSource(value = InjectedBug.class, names = "(SENTINEL|SITE)_.*", mode = EnumSource.Mode.MATCH_NONE)
     @Tag("long")
     void shouldDetectAnInjectedBug(InjectedBug bug) {
         Scenario scenario = scenario(bug);
@@ -144,7 +139,7 @@ class InjectedBugsTest {
     @Tag("long")
     void shouldHaveABugForEveryInvariantNotTestedDirectly() {
         List<String> caught = Arrays.stream(InjectedBug.values())
-                .filter(bug -> !bug.name().startsWith("SENTINEL_"))
+                .filter(bug -> !bug.name().matches("(SENTINEL|SITE)_.*"))
                 .map(bug -> scenario(bug).caughtBy())
                 .toList();
 
@@ -170,7 +165,7 @@ class InjectedBugsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = InjectedBug.class, names = "SENTINEL_.*", mode = EnumSource.Mode.MATCH_NONE)
+    @EnumSource(value = InjectedBug.class, names = "(SENTINEL|SITE)_.*", mode = EnumSource.Mode.MATCH_NONE)
     @Tag("long")
     void shouldPassTheSameSeedsWithoutTheBug(InjectedBug bug) {
         Scenario scenario = scenario(bug);
@@ -179,7 +174,7 @@ class InjectedBugsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = InjectedBug.class, names = "SENTINEL_.*", mode = EnumSource.Mode.MATCH_NONE)
+    @EnumSource(value = InjectedBug.class, names = "(SENTINEL|SITE)_.*", mode = EnumSource.Mode.MATCH_NONE)
     @Tag("long")
     void shouldShrinkAFailureToFewFaults(InjectedBug bug) {
         Scenario scenario = scenario(bug);

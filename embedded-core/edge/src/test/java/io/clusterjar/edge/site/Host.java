@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.clusterjar.testing.OtherJvm;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One machine: a namespace with an address and a small disk, in which a {@link WritingApplication} runs. */
@@ -25,7 +27,8 @@ final class Host implements AutoCloseable {
     private static final List<String> JVM_OPTIONS =
             List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
 
-    final String address;
+    String address;
+    private final String name;
     private final Path disk;
     private final Namespace namespace;
     private @Nullable Process jvm;
@@ -34,6 +37,7 @@ final class Host implements AutoCloseable {
 
     Host(String address, Path scratch) throws IOException {
         this.address = address;
+        this.name = address;
         this.disk = Files.createDirectory(scratch.resolve(address));
         this.namespace = new Namespace(scratch);
     }
@@ -50,21 +54,55 @@ final class Host implements AutoCloseable {
 
     /** Returns the part of a key that identifies the current JVM. */
     String run() {
-        return address + "#" + starts;
+        return name + "#" + starts;
     }
 
-    void start(List<String> peers, Consumer<String> output) throws IOException {
+    /** Takes another address, as from a DHCP server after a power cut. */
+    void moveTo(String other) throws IOException, InterruptedException {
+        namespace.run(IP, "address", "flush", "dev", "eth0");
+        namespace.run(IP, "address", "add", other + "/24", "dev", "eth0");
+        address = other;
+    }
+
+    /** Changes a byte in the middle of each incremental AOF, and returns the number of these files. */
+    int damageAofs() throws IOException {
+        List<Path> aofs = files().stream()
+                .filter(file -> file.toString().endsWith(".incr.aof"))
+                .toList();
+        for (Path aof : aofs) {
+            byte[] content = Files.readAllBytes(aof);
+            content[content.length / 2] ^= 1;
+            Files.write(aof, content);
+        }
+        return aofs.size();
+    }
+
+    List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.walk(namespace.resolve(disk))) {
+            return files.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    /**
+     * Starts the application.
+     *
+     * @param library a jar that precedes the class path, or an empty string
+     */
+    void start(List<String> peers, int replicas, String library, Consumer<String> output) throws IOException {
         starts++;
         List<String> arguments =
-                new ArrayList<>(List.of(run(), disk.resolve("data").toString(), address));
+                new ArrayList<>(List.of(run(), disk.resolve("data").toString(), address, "" + replicas));
         arguments.addAll(peers);
-        Process started = namespace
-                .command(OtherJvm.command(
-                        System.getProperty("java.home"),
-                        JVM_OPTIONS,
-                        WritingApplication.class,
-                        arguments.toArray(String[]::new)))
-                .start();
+        List<String> command = OtherJvm.command(
+                System.getProperty("java.home"),
+                JVM_OPTIONS,
+                WritingApplication.class,
+                arguments.toArray(String[]::new));
+        if (!library.isEmpty()) {
+            int classPath = command.indexOf("-cp") + 1;
+            command.set(classPath, library + File.pathSeparator + command.get(classPath));
+        }
+        Process started = namespace.command(command).start();
         jvm = started;
         reader = new Thread(() -> started.inputReader(UTF_8).lines().forEach(output));
         reader.start();

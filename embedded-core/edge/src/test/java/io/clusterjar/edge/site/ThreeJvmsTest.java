@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class ThreeJvmsTest {
+    private static final String RELEASED_JAR = "clusterjar.test.releasedJar";
     private static final String SUBNET = "10.77.0.";
     private static final List<String> PEERS = List.of(SUBNET + "1:" + PORT, SUBNET + "2:" + PORT, SUBNET + "3:" + PORT);
     /** Enough writes in a row to reach every shard. */
@@ -51,6 +54,8 @@ class ThreeJvmsTest {
     private @Nullable Namespace hub;
     private String redisCli = "";
     private String lastView = "";
+    private int replicas = 1;
+    private String library = "";
 
     @BeforeEach
     void createNetwork(@TempDir Path scratch) throws Exception {
@@ -76,17 +81,68 @@ class ThreeJvmsTest {
 
     @Test
     @Timeout(480)
-    void shouldKeepWritesThroughRollingRestartKillPartitionAndFullDisk() throws Exception {
+    void shouldKeepWritesThroughRollingRestartKillPartitionAndFullDisk() throws Throwable {
+        runSite(() -> {
+            restartEachMachine();
+            survive("kill -9", hosts.get(0), Host::kill, this::start);
+            survive("partition", hosts.get(1), Host::partition, Host::heal);
+            survive("full disk", hosts.get(2), Host::fillDisk, Host::freeDisk);
+        });
+    }
+
+    @Test
+    @Timeout(480)
+    void shouldKeepConfirmedWritesWhenAMachineReturnsLateWithAnothersAddressAndADamagedAof() throws Throwable {
+        replicas = 2;
+        runSite(() -> {
+            Host moved = hosts.get(1);
+            Host late = hosts.get(2);
+            String freed = moved.address;
+            log.add("--- power cut");
+            for (Host host : hosts) {
+                host.kill();
+            }
+            String taken = late.address;
+            late.moveTo(SUBNET + 50);
+            moved.moveTo(taken);
+            start(hosts.get(0));
+            start(moved);
+            awaitWrites(List.of(REPLICATED + hosts.get(0).run(), REPLICATED + moved.run()));
+
+            log.add("--- return at " + freed);
+            assertThat(late.damageAofs()).isEqualTo(3);
+            late.moveTo(freed);
+            Objects.requireNonNull(hub).run(IP, "neighbour", "flush", "all");
+            start(late);
+
+            verify(key -> key.startsWith(PLAIN));
+            assertThat(log)
+                    .filteredOn(line -> line.contains("a file is damaged"))
+                    .hasSizeGreaterThanOrEqualTo(3);
+        });
+    }
+
+    /** Needs the {@code clusterjar.jar} of an earlier release. */
+    @Test
+    @Timeout(480)
+    @EnabledIfSystemProperty(named = RELEASED_JAR, matches = ".+")
+    void shouldKeepWritesWhenARollingRestartUpgradesTheLibrary() throws Throwable {
+        library = System.getProperty(RELEASED_JAR);
+        runSite(() -> {
+            library = "";
+            restartEachMachine();
+            survive("kill -9", hosts.get(0), Host::kill, this::start);
+        });
+    }
+
+    private void runSite(Executable faults) throws Throwable {
         try {
             for (Host host : hosts) {
                 start(host);
             }
             verify(key -> false);
 
-            restartEachMachine();
-            survive("kill -9", hosts.get(0), Host::kill, this::start);
-            survive("partition", hosts.get(1), Host::partition, Host::heal);
-            survive("full disk", hosts.get(2), Host::fillDisk, Host::freeDisk);
+            faults.execute();
 
             Namespace.Result check = cli("", "--cluster", "check", PEERS.get(0));
             assertThat(check.output()).contains("All nodes agree", "All 16384 slots covered");
@@ -143,7 +199,7 @@ class ThreeJvmsTest {
 
     /** Waits until the site is healthy and all writers run, and then looks up every acknowledged write. */
     private void verify(Predicate<String> mayBeLost) throws Exception {
-        Poll.until("each machine has one master and one replica in sync", this::isSettled);
+        Poll.until("each machine has one master and its replicas in sync", this::isSettled);
         awaitWrites(hosts.stream()
                 .flatMap(host -> List.of(PLAIN + host.run(), REPLICATED + host.run()).stream())
                 .toList());
@@ -180,7 +236,7 @@ class ThreeJvmsTest {
     private boolean isSettled() throws Exception {
         Set<Set<String>> opinions = new HashSet<>();
         for (Host host : hosts) {
-            for (int port = PORT; port <= PORT + 1; port++) {
+            for (int port = PORT; port <= PORT + replicas; port++) {
                 String status = send(host.address, port, "CLUSTER INFO\nINFO replication\nCLUSTER NODES");
                 List<NodeLine> nodes = NodeLine.parse(status);
                 if (!status.contains("cluster_state:ok")
@@ -197,7 +253,7 @@ class ThreeJvmsTest {
 
     private boolean isPlaced(List<NodeLine> nodes) {
         List<NodeLine> masters = nodes.stream().filter(NodeLine::hasSlots).toList();
-        return nodes.size() == 2 * hosts.size()
+        return nodes.size() == (1 + replicas) * hosts.size()
                 && nodes.stream().allMatch(NodeLine::isHealthy)
                 && masters.stream().map(NodeLine::host).distinct().count() == hosts.size()
                 && masters.stream().allMatch(master -> nodes.stream()
@@ -230,7 +286,7 @@ class ThreeJvmsTest {
     }
 
     private void start(Host host) throws IOException {
-        host.start(PEERS, line -> {
+        host.start(PEERS, replicas, library, line -> {
             if (line.startsWith("ack ")) {
                 acknowledged.add(line.substring("ack ".length()));
                 return;

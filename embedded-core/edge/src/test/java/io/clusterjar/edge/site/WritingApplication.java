@@ -10,8 +10,9 @@ import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * An edge application with two writers, of which one waits for a replica. Each increments new keys, and prints {@code ack
- * KEY} or {@code error KEY TEXT}. The arguments are a key prefix, the directory, the address and the peers.
+ * An edge application with two writers, of which one waits for a second copy. Each increments new keys, and prints
+ * {@code ack KEY} or {@code error KEY TEXT}. The arguments are a key prefix, the directory, the address, the number of
+ * replicas and the peers. With one replica, it uses only the API of the first release.
  */
 public final class WritingApplication {
     static final String PASSWORD = "site-secret";
@@ -25,17 +26,20 @@ public final class WritingApplication {
     private WritingApplication() {}
 
     public static void main(String[] args) throws IOException {
+        int replicas = Integer.parseInt(args[3]);
         EdgeRedis edge = EdgeRedis.builder(Path.of(args[1]))
                 .bind(args[2])
                 .port(PORT)
                 .password(PASSWORD)
-                .peers(Arrays.copyOfRange(args, 3, args.length))
+                .replicas(replicas)
+                .peers(Arrays.copyOfRange(args, 4, args.length))
                 .config("cluster-node-timeout", "3000")
-                .config("appendfsync", "always")
+                .config("appendfsync", replicas == 1 ? "always" : "everysec")
                 .start();
         EdgeClient client = edge.client().withTimeout(Duration.ofSeconds(90));
         new Thread(() -> write(client, PLAIN + args[0])).start();
-        new Thread(() -> write(client.waitingForReplicas(1), REPLICATED + args[0])).start();
+        EdgeClient waiting = replicas == 1 ? client.waitingForReplicas(1) : client.waitingForMajority();
+        new Thread(() -> write(waiting, REPLICATED + args[0])).start();
         if (System.in.read() < 0) { // the test has ended
             Runtime.getRuntime().halt(0);
         }

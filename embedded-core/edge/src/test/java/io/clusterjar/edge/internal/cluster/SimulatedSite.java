@@ -1,22 +1,29 @@
 package io.clusterjar.edge.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.EdgeHealth;
+import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.os.NameResolver;
+import io.clusterjar.runtime.simthread.SimThread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Machines and their drivers in virtual time. Each command of a driver takes a random time, so that rounds overlap. */
@@ -31,8 +38,16 @@ final class SimulatedSite implements AutoCloseable {
     /** Incremented at each stop, which ends the machine's driver. */
     private final int[] incarnations;
 
+    private final Monitor[] monitors;
+    private final AutoCloseable[] watchers;
+
     /** Creates machines that are switched off. The first {@code listed} have each other as peers, the rest all. */
     SimulatedSite(long seed, int machines, int listed, int replicas, ServerVersion version) {
+        this(seed, machines, listed, replicas, builder -> builder.version(version)
+                .config("appendfsync", "always"));
+    }
+
+    SimulatedSite(long seed, int machines, int listed, int replicas, Consumer<EmbeddedClusterBuilder> options) {
         List<Address> peers = IntStream.range(0, machines)
                 .mapToObj(index -> new Address("127.0.0.1", 7000 + index * (1 + replicas)))
                 .toList();
@@ -40,14 +55,14 @@ final class SimulatedSite implements AutoCloseable {
         for (int index = 0; index < machines; index++) {
             settings.add(index < listed ? new ClusterSettings(peers.subList(0, listed), listed, replicas, 0) : all);
         }
-        cluster = ClusterLauncher.siteBuilder(all)
-                .version(version)
-                .config("appendfsync", "always")
-                .port(7000)
-                .startStepped(seed);
+        EmbeddedClusterBuilder builder = ClusterLauncher.siteBuilder(all).port(7000);
+        options.accept(builder);
+        cluster = builder.startStepped(seed);
         runtime = VirtualTimeRuntime.of(Handles.deployment(cluster).launcher().runtime());
         random = new Random(seed);
         incarnations = new int[machines];
+        monitors = new Monitor[machines];
+        watchers = new AutoCloseable[machines];
         cluster.nodes().forEach(ClusterNode::stop);
     }
 
@@ -62,24 +77,55 @@ final class SimulatedSite implements AutoCloseable {
         return cluster.nodes().subList(machine * all.nodeCount(), (machine + 1) * all.nodeCount());
     }
 
+    List<Server> servers(int machine) {
+        return nodes(machine).stream().map(Handles::server).toList();
+    }
+
+    int machines() {
+        return all.machines();
+    }
+
+    int replicas() {
+        return all.replicas();
+    }
+
     int machineOf(ClusterNode node) {
         return node.index() / all.nodeCount();
     }
 
     boolean isUp(int machine) {
-        return nodes(machine).get(0).isRunning();
+        return monitors[machine] != null;
+    }
+
+    /** Returns the health of a machine that is up. */
+    EdgeHealth health(int machine) {
+        return monitors[machine].health();
+    }
+
+    boolean isClean(int machine) {
+        return isUp(machine) && health(machine).reasons().isEmpty();
+    }
+
+    long nowMs() {
+        return runtime.time().nowNs() / 1_000_000;
+    }
+
+    void startThread(String name, SimThread.Body body) {
+        runtime.threads().start(name, body);
     }
 
     void note(String text) {
-        log.add(runtime.time().nowNs() / 1_000_000 + "ms " + text);
+        log.add(nowMs() + "ms " + text);
     }
 
     void start(int machine, boolean empty) {
         note("start " + machine + (empty ? " empty" : ""));
         nodes(machine).forEach(empty ? ClusterNode::restartWithoutData : ClusterNode::restart);
+        monitors[machine] = new Monitor("machine-" + machine, List.of(), false);
+        watchers[machine] = monitors[machine].watch(Handles.deployment(cluster), servers(machine));
         NodeAccess access = access(machine);
         ClusterDriver driver = driver(machine, access);
-        runtime.threads().start("driver-" + machine, () -> {
+        startThread("driver-" + machine, () -> {
             try (access) {
                 while (true) {
                     access.sleep(driver.runRound());
@@ -94,6 +140,14 @@ final class SimulatedSite implements AutoCloseable {
         note("crash " + machine + " " + mode);
         incarnations[machine]++;
         nodes(machine).forEach(node -> node.crash(mode));
+        stopMonitoring(machine);
+    }
+
+    private void stopMonitoring(int machine) {
+        if (isUp(machine)) {
+            assertThatCode(watchers[machine]::close).doesNotThrowAnyException();
+            monitors[machine] = null;
+        }
     }
 
     /** Closes a machine, and returns what its handover left unfinished. */
@@ -102,6 +156,7 @@ final class SimulatedSite implements AutoCloseable {
         incarnations[machine]++;
         try (NodeAccess access = access(machine)) {
             String unfinished = driver(machine, access).handOver();
+            stopMonitoring(machine);
             nodes(machine).forEach(ClusterNode::stop);
             return unfinished;
         }
@@ -110,6 +165,13 @@ final class SimulatedSite implements AutoCloseable {
     void resize(int caller, int machine, boolean add) {
         try (NodeAccess access = new SiteAccess(Handles.server(nodes(caller).get(0)))) {
             new Resizer(settings.get(caller), access).run(all.peers().get(machine), add);
+        }
+    }
+
+    void acceptDataLoss(int caller) {
+        note("accept the loss on " + caller);
+        try (NodeAccess access = new SiteAccess(Handles.server(nodes(caller).get(0)))) {
+            LossAcceptance.run(settings.get(caller), access);
         }
     }
 
@@ -126,7 +188,7 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     /** Checks the nodes themselves, independently of the planner. */
-    private String misplacement(int count) {
+    String misplacement(int count) {
         List<ClusterNode> masters = cluster.masters().stream()
                 .filter(node -> !node.slots().isEmpty())
                 .toList();
@@ -156,19 +218,34 @@ final class SimulatedSite implements AutoCloseable {
         return String.valueOf(node.execute("CLUSTER", "NODES"));
     }
 
+    private String status(ClusterNode node) {
+        try (NodeAccess access = new SiteAccess(Handles.server(node))) {
+            return access.call(
+                            Handles.server(node).clientAddress(),
+                            NodeAccess.REPLY_TIMEOUT,
+                            NodeAccess.utf8(SiteRequest.STATUS.command()))
+                    .text();
+        } catch (IOException e) {
+            return e.toString();
+        }
+    }
+
     String describe() {
         StringBuilder text = new StringBuilder(String.join("\n", log));
         for (ClusterNode node : cluster.nodes()) {
             text.append('\n')
                     .append(node)
-                    .append(node.isRunning() ? " keys=" + node.keyCount() + "\n" + view(node) : "");
+                    .append(
+                            node.isRunning()
+                                    ? " keys=" + node.keyCount() + " " + status(node) + "\n" + view(node)
+                                    : "");
         }
         return text + "\n" + String.join("\n", cluster.recentEvents());
     }
 
     private ClusterDriver driver(int machine, NodeAccess access) {
-        List<Server> servers = nodes(machine).stream().map(Handles::server).toList();
-        return new ClusterDriver(settings.get(machine), servers, access, new ClusterDriver.Listener() {
+        ClusterReporter reporter = new ClusterReporter(monitors[machine]);
+        return new ClusterDriver(settings.get(machine), servers(machine), access, new ClusterDriver.Listener() {
             private String last = "";
 
             @Override
@@ -182,6 +259,7 @@ final class SimulatedSite implements AutoCloseable {
                     note("machine " + machine + ": " + pending);
                 }
                 last = pending;
+                reporter.onState(pending);
             }
         });
     }

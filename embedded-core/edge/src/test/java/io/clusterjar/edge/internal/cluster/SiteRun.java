@@ -1,0 +1,174 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.ServerVersion;
+import io.clusterjar.access.Handles;
+import io.clusterjar.edge.internal.cluster.SiteWorkload.Violation;
+import io.clusterjar.engine.config.InjectedBug;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * One seed of the site simulation. An episode injects faults, checks what a majority of the machines serves while the
+ * others stay away, and then checks the whole site after they have returned.
+ */
+final class SiteRun {
+    /** Machines and replicas. */
+    private static final int[][] SHAPES = {
+        {3, 2}, {3, 1}, {3, 2}, {2, 1}, {3, 2}, {4, 1}, {3, 1}, {5, 2}, {3, 2}, {3, 0}
+    };
+
+    private static final int EPISODES = 2;
+    private static final long RECOVERY_LIMIT_MS = 180_000;
+
+    private final long seed;
+    private final SimulatedSite site;
+    private final Random random;
+    private final SiteWorkload workload;
+    private final SiteFaults faults;
+    /** The length of the log when the site was last healthy. */
+    private int healthyAt;
+
+    /** Creates a run. {@code bug} can be null. */
+    SiteRun(long seed, InjectedBug bug) {
+        this.seed = seed;
+        int[] shape = SHAPES[(int) (seed % SHAPES.length)];
+        Random options = new Random(seed * 0x9e3779b97f4a7c15L);
+        ServerVersion[] versions = ServerVersion.values();
+        site = new SimulatedSite(seed, shape[0], shape[0], shape[1], builder -> {
+            builder.version(
+                            options.nextBoolean()
+                                    ? ServerVersion.REDIS_7_2
+                                    : versions[options.nextInt(versions.length)])
+                    .config("appendfsync", options.nextInt(3) == 0 ? "always" : "everysec")
+                    .config("auto-aof-rewrite-min-size", options.nextBoolean() ? "4kb" : "64mb");
+            if (bug != null) {
+                Handles.settings(builder)
+                        .addCompletion(resolved -> resolved.config().inject(bug));
+            }
+        });
+        random = site.random;
+        workload = new SiteWorkload(site);
+        faults = new SiteFaults(site);
+    }
+
+    /** Returns the first violation, or null. */
+    Violation check() throws InterruptedException {
+        try (site) {
+            try {
+                machines().forEach(faults::start);
+                machines().forEach(workload::startWriter);
+                recover();
+                for (int episode = 0; episode < EPISODES; episode++) {
+                    runEpisode();
+                }
+                return null;
+            } catch (Violation e) {
+                return new Violation(e.property, "seed " + seed + ", " + e.getMessage() + "\n" + site.describe());
+            } catch (RuntimeException e) {
+                throw new IllegalStateException("seed " + seed + ": " + e + "\n" + String.join("\n", site.log), e);
+            }
+        }
+    }
+
+    private void runEpisode() throws InterruptedException {
+        workload.run(1000 + random.nextInt(2000));
+        for (int count = 1 + random.nextInt(7); count > 0; count--) {
+            faults.injectOne();
+            excuseUnrecognisedDisk();
+            workload.run(random.nextInt(List.of(300, 3000, 12_000, 30_000).get(random.nextInt(4))));
+        }
+        faults.heal();
+        while (2 * up().size() <= site.machines()) {
+            faults.start(random.nextInt(site.machines()));
+        }
+        if (up().size() < site.machines()) {
+            checkMajority();
+        }
+        machines().forEach(faults::start);
+        recover();
+    }
+
+    /** Without a fault of a disk, the running machines hold a current copy if each shard has one more than is away. */
+    private void checkMajority() {
+        int away = site.machines() - up().size();
+        int copies = 1 + site.replicas();
+        boolean mustServe = !faults.hasAffectedADisk() && away <= copies / 2 && site.replicas() > 0;
+        boolean mustConfirm = mustServe && copies - away > copies / 2;
+        site.note(away + " machines stay away");
+        await(() -> {
+            String failure = findRejection(mustConfirm);
+            boolean explained = up().stream()
+                    .allMatch(machine -> site.health(machine).toString().contains("accept-data-loss"));
+            return explained && !mustServe ? "" : failure;
+        });
+        excuseUnrecognisedDisk();
+        workload.checkSafety();
+        if (random.nextInt(3) == 0 && !findRejection(false).isEmpty()) {
+            acceptTheLoss();
+        }
+    }
+
+    /** Follows the advice of the health, for machines that never return with their disks. */
+    private void acceptTheLoss() {
+        site.acceptDataLoss(up().get(0));
+        workload.forgetWrites();
+        await(() -> findRejection(false));
+        machines().filter(machine -> !site.isUp(machine)).forEach(faults::replace);
+    }
+
+    private void recover() {
+        await(() -> {
+            String misplacement = site.misplacement(site.machines());
+            return machines()
+                    .filter(machine -> !site.isClean(machine))
+                    .mapToObj(machine -> "machine " + machine + " is " + site.health(machine))
+                    .findFirst()
+                    .orElse(misplacement.isEmpty() ? findRejection(true) : misplacement);
+        });
+        excuseUnrecognisedDisk();
+        workload.checkSafety();
+        faults.reset();
+        healthyAt = site.log.size();
+    }
+
+    /** Applies the one exception of the guarantee: an outdated copy waited in vain for one that could recognise it. */
+    private void excuseUnrecognisedDisk() {
+        List<String> since = site.log.subList(healthyAt, site.log.size());
+        if (faults.outdatedNodes().stream().anyMatch(node -> since.stream()
+                .anyMatch(line -> line.contains(node.name() + " continues without the")))) {
+            workload.forgetWrites();
+        }
+    }
+
+    private String findRejection(boolean confirm) {
+        for (String key : SiteWorkload.KEYS) {
+            int machine = up().get(random.nextInt(up().size()));
+            String failure = workload.write(machine, key, confirm);
+            if (!failure.isEmpty()) {
+                return "machine " + machine + " rejects " + key + ": " + failure;
+            }
+        }
+        return "";
+    }
+
+    private void await(Supplier<String> obstacle) {
+        long deadlineMs = site.nowMs() + RECOVERY_LIMIT_MS;
+        for (String found = obstacle.get(); !found.isEmpty(); found = obstacle.get()) {
+            if (site.nowMs() > deadlineMs) {
+                throw new Violation(Violation.Property.AVAILABLE, found);
+            }
+            excuseUnrecognisedDisk();
+            workload.run(1000);
+        }
+    }
+
+    private IntStream machines() {
+        return IntStream.range(0, site.machines());
+    }
+
+    private List<Integer> up() {
+        return machines().filter(site::isUp).boxed().toList();
+    }
+}

@@ -1,0 +1,82 @@
+package io.clusterjar.edge.internal.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.CrashMode;
+import io.clusterjar.simulation.plan.FaultSpec;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The statements of the guide about a site, one at a time. */
+class SiteScenariosTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldConfirmWritesWhileOneOfThreeMachinesIsAway(boolean powerCut) throws InterruptedException {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            SiteWorkload workload = confirmEveryKey(site);
+
+            if (powerCut) {
+                IntStream.range(0, 3).forEach(machine -> site.crash(machine, CrashMode.POWER_LOSS));
+                site.start(0, false);
+                site.start(1, false);
+                site.run(30_000);
+            } else {
+                assertThat(site.close(2)).isEmpty();
+            }
+
+            assertConfirms(site, workload);
+            workload.checkSafety();
+            site.run(2000);
+            assertThat(site.health(0).isReady()).as(site::describe).isTrue();
+            assertThat(site.health(0).reasons()).anyMatch(reason -> reason.contains("unreachable"));
+        }
+    }
+
+    @Test
+    void shouldNameTheRemedyAndServeAfterItWhenOnlyOneOfThreeMachinesIsLeft() {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            SiteWorkload workload = confirmEveryKey(site);
+            site.run(1000);
+            site.crash(1, CrashMode.POWER_LOSS);
+            site.crash(2, CrashMode.POWER_LOSS);
+            site.run(120_000);
+            assertThat(site.health(0).isReady()).isFalse();
+            assertThat(site.health(0).reasons()).anyMatch(reason -> reason.contains("edge accept-data-loss"));
+
+            site.acceptDataLoss(0);
+            site.run(10_000);
+
+            workload.checkSafety();
+            assertThat(SiteWorkload.KEYS)
+                    .allSatisfy(key -> assertThat(workload.write(0, key, false)).isEmpty());
+            assertThat(workload.write(0, "a", true)).contains("1 of the 2 required copies");
+        }
+    }
+
+    @Test
+    void shouldRefuseToAcceptTheLossOfAMachineThatOthersCanReach() {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            site.cluster.inject(FaultSpec.parse("partition node-1 node-7,node-8,node-9 planes=client"));
+
+            assertThatThrownBy(() -> site.acceptDataLoss(0)).hasMessageContaining("does not answer here, but");
+
+            assertThat(site.misplacement(3)).isEmpty();
+        }
+    }
+
+    private static SiteWorkload confirmEveryKey(SimulatedSite site) {
+        site.run(10_000);
+        SiteWorkload workload = new SiteWorkload(site);
+        assertConfirms(site, workload);
+        return workload;
+    }
+
+    private static void assertConfirms(SimulatedSite site, SiteWorkload workload) {
+        for (String key : SiteWorkload.KEYS) {
+            assertThat(workload.write(0, key, true)).as(site::describe).isEmpty();
+        }
+    }
+}
