@@ -1,5 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
+import java.util.Objects;
+import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.site.Ballot;
 import io.clusterjar.engine.site.CopyStatus.State;
 import io.clusterjar.engine.site.SlotMove;
@@ -33,16 +35,21 @@ final class Ownership {
             seen.reports().forEach(ownership::dropOutdatedSlots);
             ownership.masters.forEach(ownership::outbidAbsentOwner);
         }
+        ResizeGoal goal = ResizeGoal.of(seen);
+        if (goal != null && goal.kind() == ResizeGoal.Kind.REMOVED && !servedOwners(seen).isEmpty()) {
+            ownership.forgetRemovedNodes(goal.nodes());
+        }
         if (isQuiet(seen)) {
             ownership.assignUnclaimedSlots();
             ownership.masters.forEach(ownership::closeMigrations);
         }
-        return new Plan(ownership.steps, ownership.pending());
+        return new Plan(ownership.steps, ownership.pending(goal));
     }
 
-    private String pending() {
-        ResizeGoal goal = ResizeGoal.of(seen);
-        if (goal != null && !goal.isReached()) {
+    private String pending(@Nullable ResizeGoal goal) {
+        if (goal != null && goal.kind() == ResizeGoal.Kind.ADD && goal.find(seen) == null) {
+            return goal.describe() + ", but does not answer. If it will not return, remove it";
+        } else if (goal != null && !goal.isReached()) {
             List<Integer> counts = masters.stream()
                     .map(master -> Observation.slotsOf(master.self()).count())
                     .filter(count -> count > 0)
@@ -65,6 +72,21 @@ final class Ownership {
                                 && other.promise().isAfter(node.promise())
                                 && !other.promise().hasMasterOf(node.promise())))
                 .toList();
+    }
+
+    /** Returns the masters with slots, or none unless all of them serve and no two claim the same slot. */
+    static List<NodeReport> servedOwners(Observation seen) {
+        List<NodeReport> owners = masters(seen).stream()
+                .filter(master -> !master.self().slots().isEmpty())
+                .sorted(Comparator.comparingInt(
+                        master -> master.self().slots().get(0).first()))
+                .toList();
+        boolean agreed =
+                owners.size() == seen.owners().stream().filter(seen::ownsSlots).count()
+                        && owners.stream().allMatch(one -> owners.stream()
+                                .noneMatch(other ->
+                                        !other.id().equals(one.id()) && Observation.overlap(one.self(), other.self())));
+        return agreed ? owners : List.of();
     }
 
     static @Nullable NodeReport masterOf(Observation seen, Ballot shard) {
@@ -146,7 +168,7 @@ final class Ownership {
         boolean emptied = without(held, taken).isEmpty();
         String event = "gives up slots that have moved to another shard";
         if (!node.self().isMaster()) {
-            if (record != null && emptied && seen.report(node.self().masterId()) == null) {
+            if ((record == null ? hasNoShard(node) : emptied) && seen.report(node.self().masterId()) == null) {
                 steps.add(Step.of(node, event, "RESET", "HARD").after(1));
             }
             return;
@@ -154,6 +176,30 @@ final class Ownership {
         SlotSet outdated = emptied ? held : common(settledSlots(node), taken);
         if (!outdated.isEmpty() && (emptied || node.is(State.ACTIVE))) {
             steps.add(new Step(node, SlotRequest.YIELD.command(shardOf(node), SlotRecord.format(outdated)), event, 1));
+        }
+    }
+
+    /** Returns true for a copy from before the first resize, if other shards now have all slots. */
+    private boolean hasNoShard(NodeReport node) {
+        SlotSet others = new SlotSet();
+        masters.stream()
+                .filter(master -> !shardOf(master).equals(shardOf(node)))
+                .forEach(master -> others.addAll(settledSlots(master)));
+        return node.term() != null && others.count() == Slots.COUNT;
+    }
+
+    /** An old disk brings back the node IDs of a removed machine, which would then count as unreachable. */
+    private void forgetRemovedNodes(List<String> removed) {
+        List<String> members = masters.stream()
+                .flatMap(master -> Objects.requireNonNull(master.term()).everyMember().stream())
+                .toList();
+        for (ClusterNodesEntry gone : seen.members()) {
+            String id = Term.memberOf(gone.id());
+            if (removed.contains(id) && !members.contains(id) && seen.report(gone.id()) == null && !seen.ownsSlots(gone)) {
+                seen.reports().stream()
+                        .filter(node -> node.entry(gone.id()) != null && !node.self().masterId().equals(gone.id()))
+                        .forEach(node -> steps.add(Step.of(node, "", "FORGET", gone.id()).after(1)));
+            }
         }
     }
 

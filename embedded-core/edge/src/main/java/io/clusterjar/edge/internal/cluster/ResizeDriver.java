@@ -99,7 +99,7 @@ final class ResizeDriver {
     /** Returns true after a change. */
     private boolean advance(Observation seen, Plan plan) throws IOException {
         ResizeGoal goal = ResizeGoal.of(seen);
-        List<NodeReport> owners = servedOwners(seen);
+        List<NodeReport> owners = Ownership.servedOwners(seen);
         if (goal != null && goal.removes() && !owners.isEmpty() && forgetSilentNodes(seen, goal, owners)) {
             return false;
         }
@@ -116,21 +116,6 @@ final class ResizeDriver {
             return false;
         }
         return plan.steps().isEmpty() && areInSync(seen, owners) && resize(seen, plan, goal, owners, durability);
-    }
-
-    /** Returns the masters with slots, or none unless all of them serve and no two claim the same slot. */
-    static List<NodeReport> servedOwners(Observation seen) {
-        List<NodeReport> owners = Ownership.masters(seen).stream()
-                .filter(master -> !master.self().slots().isEmpty())
-                .sorted(Comparator.comparingInt(
-                        master -> master.self().slots().get(0).first()))
-                .toList();
-        boolean agreed =
-                owners.size() == seen.owners().stream().filter(seen::ownsSlots).count()
-                        && owners.stream().allMatch(one -> owners.stream()
-                                .noneMatch(other ->
-                                        !other.id().equals(one.id()) && Observation.overlap(one.self(), other.self())));
-        return agreed ? owners : List.of();
     }
 
     private static boolean areInSync(Observation seen, List<NodeReport> owners) {

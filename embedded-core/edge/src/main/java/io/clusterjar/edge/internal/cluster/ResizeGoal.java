@@ -89,7 +89,7 @@ record ResizeGoal(
         return isReached()
                 ? this
                 : new ResizeGoal(
-                        number + 1, removes() ? Kind.REMOVED : Kind.ADDED, machine, shards, "", List.of(), List.of());
+                        number + 1, removes() ? Kind.REMOVED : Kind.ADDED, machine, shards, "", nodes, List.of());
     }
 
     /** Returns the machine if it answers. Its address counts only once all its node IDs have been replaced. */

@@ -96,7 +96,7 @@ final class Resizer {
         if (last != null && last.kind() == Kind.ADD && last.machine().equals(machine)) {
             return last;
         }
-        int shards = ResizeDriver.servedOwners(seen).size();
+        int shards = Ownership.servedOwners(seen).size();
         boolean grows = shards < countMachines(seen)
                 && !seen.freeNodes(Objects.requireNonNull(find(seen, machine))).isEmpty();
         return goal(seen, Kind.ADD, machine, shards + (grows ? 1 : 0), "");
@@ -121,10 +121,12 @@ final class Resizer {
                         : goal(seen, kind, machine, last.shards(), last.emptied());
             } else if (last.kind() == Kind.REMOVED && nodesAt(seen, machine).isEmpty()) {
                 return null;
+            } else if (last.kind() == Kind.ADD && nodesAt(seen, machine).isEmpty()) { // its loss has been accepted
+                return goal(seen, Kind.ABANDON, machine, countMachines(seen), "");
             }
         }
         int remaining = requireRemovable(seen, machine);
-        List<NodeReport> owners = ResizeDriver.servedOwners(seen);
+        List<NodeReport> owners = Ownership.servedOwners(seen);
         List<String> leaving = idsOf(nodesAt(seen, machine));
         NodeReport emptied = Collections.min(
                 owners,
@@ -179,7 +181,7 @@ final class Resizer {
 
     private String store(Observation seen, ResizeGoal goal) throws IOException {
         String obstacle = unavailableMaster(seen);
-        for (NodeReport owner : obstacle.isEmpty() ? ResizeDriver.servedOwners(seen) : List.<NodeReport>of()) {
+        for (NodeReport owner : obstacle.isEmpty() ? Ownership.servedOwners(seen) : List.<NodeReport>of()) {
             try {
                 requested = true;
                 new ShardMaster(access, owner).store(goal.number(), goal.text());
@@ -242,7 +244,7 @@ final class Resizer {
             }
         }
         String pending = Planner.plan(seen, settings.replicas()).pending();
-        return !ResizeDriver.servedOwners(seen).isEmpty()
+        return !Ownership.servedOwners(seen).isEmpty()
                 ? ""
                 : pending.isEmpty() ? "the nodes disagree about the masters" : pending;
     }
