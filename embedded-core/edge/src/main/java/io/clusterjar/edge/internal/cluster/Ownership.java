@@ -1,7 +1,5 @@
 package io.clusterjar.edge.internal.cluster;
 
-import java.util.Objects;
-import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.site.Ballot;
 import io.clusterjar.engine.site.CopyStatus.State;
 import io.clusterjar.engine.site.SlotMove;
@@ -9,10 +7,12 @@ import io.clusterjar.engine.site.SlotRecord;
 import io.clusterjar.engine.site.SlotRequest;
 import io.clusterjar.engine.site.Term;
 import io.clusterjar.engine.slot.SlotSet;
+import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the steps that make every node agree with the {@link SlotRecord}s, and reports an unfinished resize. */
@@ -36,7 +36,9 @@ final class Ownership {
             ownership.masters.forEach(ownership::outbidAbsentOwner);
         }
         ResizeGoal goal = ResizeGoal.of(seen);
-        if (goal != null && goal.kind() == ResizeGoal.Kind.REMOVED && !servedOwners(seen).isEmpty()) {
+        if (goal != null
+                && goal.kind() == ResizeGoal.Kind.REMOVED
+                && !servedOwners(seen).isEmpty()) {
             ownership.forgetRemovedNodes(goal.nodes());
         }
         if (isQuiet(seen)) {
@@ -168,7 +170,8 @@ final class Ownership {
         boolean emptied = without(held, taken).isEmpty();
         String event = "gives up slots that have moved to another shard";
         if (!node.self().isMaster()) {
-            if ((record == null ? hasNoShard(node) : emptied) && seen.report(node.self().masterId()) == null) {
+            if ((record == null ? hasNoShard(node) : emptied)
+                    && seen.report(node.self().masterId()) == null) {
                 steps.add(Step.of(node, event, "RESET", "HARD").after(1));
             }
             return;
@@ -195,10 +198,15 @@ final class Ownership {
                 .toList();
         for (ClusterNodesEntry gone : seen.members()) {
             String id = Term.memberOf(gone.id());
-            if (removed.contains(id) && !members.contains(id) && seen.report(gone.id()) == null && !seen.ownsSlots(gone)) {
+            if (removed.contains(id)
+                    && !members.contains(id)
+                    && seen.report(gone.id()) == null
+                    && !seen.ownsSlots(gone)) {
                 seen.reports().stream()
-                        .filter(node -> node.entry(gone.id()) != null && !node.self().masterId().equals(gone.id()))
-                        .forEach(node -> steps.add(Step.of(node, "", "FORGET", gone.id()).after(1)));
+                        .filter(node -> node.entry(gone.id()) != null
+                                && !node.self().masterId().equals(gone.id()))
+                        .forEach(node ->
+                                steps.add(Step.of(node, "", "FORGET", gone.id()).after(1)));
             }
         }
     }

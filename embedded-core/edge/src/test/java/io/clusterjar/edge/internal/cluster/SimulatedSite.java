@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,8 @@ final class SimulatedSite implements AutoCloseable {
     final EmbeddedCluster cluster;
     final Random random;
     final List<String> log = new ArrayList<>();
+    /** Runs on the thread of a driver before each of its commands. */
+    BiConsumer<Address, byte[][]> beforeCall = (node, command) -> {};
 
     private final ClusterSettings all;
     private final List<ClusterSettings> settings = new ArrayList<>();
@@ -273,6 +276,7 @@ final class SimulatedSite implements AutoCloseable {
                 if (random.nextInt(30) == 0) {
                     run(random.nextInt(30) == 0 ? random.nextInt(2000) : random.nextInt(30));
                 }
+                beforeCall.accept(node, command);
                 if (incarnation != incarnations[machine]) {
                     throw new IOException("the machine has stopped");
                 }
