@@ -178,7 +178,8 @@ final class Ownership {
         }
         SlotSet outdated = emptied ? held : common(settledSlots(node), taken);
         if (!outdated.isEmpty() && (emptied || node.is(State.ACTIVE))) {
-            steps.add(new Step(node, SlotRequest.YIELD.command(shardOf(node), SlotRecord.format(outdated)), event, 1));
+            List<String> command = SlotRequest.YIELD.command(shardOf(node), SlotRecord.format(outdated));
+            steps.add(new Step(node, command, event, node.is(State.ACTIVE) ? 1 : 0)); // before it begins to serve
         }
     }
 
@@ -247,7 +248,10 @@ final class Ownership {
         SlotSet unclaimed = new SlotSet();
         seen.reports().forEach(node -> node.view().forEach(entry -> unclaimed.addAll(Observation.slotsOf(entry))));
         seen.owners().forEach(owner -> unclaimed.removeAll(Observation.slotsOf(owner)));
-        unclaimed.removeAll(heldSlots(seen));
+        seen.reports().stream()
+                .map(NodeReport::record)
+                .filter(Objects::nonNull)
+                .forEach(record -> unclaimed.removeAll(record.held()));
         if (!unclaimed.isEmpty()) {
             masters.stream()
                     .filter(master -> !master.self().slots().isEmpty())

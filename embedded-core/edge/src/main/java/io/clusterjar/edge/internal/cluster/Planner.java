@@ -30,7 +30,10 @@ final class Planner {
         if (!conflict.isEmpty()) {
             return Plan.waiting(conflict);
         }
-        Plan plan = Leadership.plan(seen).and(layout(seen, replicas)).and(Members.plan(seen, replicas)).and(Ownership.plan(seen));
+        Plan plan = Leadership.plan(seen)
+                .and(layout(seen, replicas))
+                .and(Members.plan(seen, replicas))
+                .and(Ownership.plan(seen));
         return seen.missing().stream()
                 .filter(text ->
                         text.contains(SiteIdentity.STRANGER) && !plan.pending().contains(text))
@@ -67,6 +70,10 @@ final class Planner {
         if (!recovery.isSettled()) {
             return recovery;
         }
+        List<Step> renewals = renewals(seen);
+        if (!renewals.isEmpty()) {
+            return new Plan(renewals, "a node has returned without the data that it had confirmed");
+        }
         List<Step> reclaims = reclaims(seen);
         if (!reclaims.isEmpty()) {
             return new Plan(reclaims, "a master has not saved its slots");
@@ -84,6 +91,20 @@ final class Planner {
             return Plan.waiting("slots without a master wait for all peers: " + missing(seen));
         }
         return new Plan(allKnowEachOther(seen) ? claims(seen, unassigned) : List.of(), "slots have no master yet");
+    }
+
+    /** Gives a new ID to a member whose disk has returned from the time when it was free. It then counts as lost. */
+    private static List<Step> renewals(Observation seen) {
+        List<String> members = seen.reports().stream()
+                .map(NodeReport::term)
+                .filter(Objects::nonNull)
+                .flatMap(term -> term.everyMember().stream())
+                .toList();
+        return seen.reports().stream()
+                .filter(node -> node.isEmptyMaster() && node.status() != null && node.term() == null)
+                .filter(node -> members.contains(node.member()))
+                .map(node -> Step.of(node, "rejoins as a new node, because its disk is outdated", "RESET", "HARD"))
+                .toList();
     }
 
     /** Repeats an assignment that the other nodes know, but that its master has lost in a power failure. */

@@ -153,6 +153,9 @@ final class ResizeDriver {
                     }
                     ShardMaster source = new ShardMaster(access, holder);
                     ShardMaster target = new ShardMaster(access, owner);
+                    for (NodeReport other : owners) { // the records of a site are compared with each other
+                        new ShardMaster(access, other).store(0, "");
+                    }
                     source.store(0, "");
                     target.store(0, "");
                     transfer.begin(source, target, slots, true, durability);

@@ -21,8 +21,7 @@ final class ShardMaster {
 
     private static final long DOUBTFUL_COMMIT_TIMEOUT_MS = 200;
 
-    /** Covers the encoding, the decoding or the deletion of a large value. */
-    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration REPLY_TIMEOUT = NodeAccess.REPLY_TIMEOUT.plusMillis(COMMIT_TIMEOUT_MS);
 
     private final NodeAccess access;
     private final NodeReport report;
@@ -55,13 +54,13 @@ final class ShardMaster {
     }
 
     Reply ask(SlotRequest request, Object... arguments) throws IOException {
-        return send(request, NodeAccess.utf8(request.command(arguments)));
+        return send(request, REPLY_TIMEOUT, NodeAccess.utf8(request.command(arguments)));
     }
 
-    Reply send(SlotRequest request, byte[][] command) throws IOException {
+    Reply send(SlotRequest request, Duration timeout, byte[][] command) throws IOException {
         String name = request + " on " + report.address();
         try {
-            return SocketConnection.require(name, access.call(report.address(), REPLY_TIMEOUT, command));
+            return SocketConnection.require(name, access.call(report.address(), timeout, command));
         } catch (SocketConnection.ErrorReplyException e) {
             throw e;
         } catch (IOException e) {

@@ -8,6 +8,8 @@ import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.internal.client.SocketConnection.ErrorReplyException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +29,13 @@ final class SlotTransfer {
     /** The time after which a copy is continued in the next round, so that the driver keeps doing its other work. */
     private static final long COPY_SLICE_MS = 1000;
 
+    /** The longest wait for a chunk. A node can need that long to encode or decode a very large value. */
+    private static final Duration MAX_CHUNK_TIMEOUT = Duration.ofMinutes(2);
+
     private final NodeAccess access;
+    /** Doubles whenever it expires, until a stream has ended. */
+    private Duration chunkTimeout = ShardMaster.REPLY_TIMEOUT;
+
     private @Nullable Stream unfinished;
     /** The moves whose other side no node had in the previous observation. */
     private Set<String> orphans = Set.of();
@@ -138,20 +146,32 @@ final class SlotTransfer {
         for (NodeReport master : Ownership.masters(seen)) {
             SlotRecord record = master.record();
             int before = rest.count();
-            if (record != null && record.version() >= move.serial()) {
+            if (record != null
+                    && record.version() >= move.serial()
+                    && !record.shard().equals(source.shard())) {
                 rest.removeAll(Ownership.settledSlots(master));
             }
             heir = rest.count() < before ? master.id() : heir;
         }
         if (rest.isEmpty()) {
             source.change(SlotRequest.RELEASE, move.id(), heir);
-        } else if (orphaned) {
+        } else if (orphaned && seen.reports().stream().noneMatch(node -> hasReceived(node, move))) {
             source.change(SlotRequest.THAW, move.id());
         } else if (move.stage() == Stage.FROZEN
                 && Ownership.masterOf(seen, move.peer()) == null
                 && targets.stream().anyMatch(target -> target.stage() == Stage.ACCEPTED)) {
             source.change(SlotRequest.HAND, move.id(), ""); // two claims could keep the target from failing over
         }
+    }
+
+    /** Returns true for a copy that has finished a move as its target, even if its shard is not served now. */
+    private static boolean hasReceived(NodeReport node, SlotMove move) {
+        SlotRecord record = node.record();
+        SlotMove open = node.move();
+        return record != null
+                && record.version() >= move.serial()
+                && (open == null || !open.id().equals(move.id()))
+                && !Ownership.common(record.held(), move.slots()).isEmpty();
     }
 
     /** Continues a move from the stage of its target. */
@@ -284,14 +304,27 @@ final class SlotTransfer {
         /** Returns true at the end of the stream. */
         boolean copyUntil(long deadlineMs) throws IOException {
             do {
-                byte[] chunk =
-                        source.ask(SlotRequest.READ, readToken, index).text().getBytes(StandardCharsets.ISO_8859_1);
-                target.send(SlotRequest.WRITE, SlotRequest.write(writeToken, index++, chunk));
+                byte[][] read = NodeAccess.utf8(SlotRequest.READ.command(readToken, index));
+                byte[] chunk = send(source, SlotRequest.READ, read).getBytes(StandardCharsets.ISO_8859_1);
+                send(target, SlotRequest.WRITE, SlotRequest.write(writeToken, index++, chunk));
                 if (chunk.length == 0) {
+                    chunkTimeout = id.isEmpty() ? chunkTimeout : ShardMaster.REPLY_TIMEOUT;
                     return true;
                 }
             } while (access.nowMs() < deadlineMs);
             return false;
+        }
+
+        private String send(ShardMaster master, SlotRequest request, byte[][] command) throws IOException {
+            long deadlineMs = access.nowMs() + chunkTimeout.toMillis();
+            try {
+                return master.send(request, chunkTimeout, command).text();
+            } catch (IOException e) {
+                if (access.nowMs() >= deadlineMs) {
+                    chunkTimeout = Collections.min(List.of(chunkTimeout.multipliedBy(2), MAX_CHUNK_TIMEOUT));
+                }
+                throw e;
+            }
         }
     }
 }

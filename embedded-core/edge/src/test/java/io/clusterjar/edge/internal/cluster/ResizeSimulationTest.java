@@ -9,6 +9,8 @@ import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.site.SlotMove;
+import io.clusterjar.engine.site.SlotRecord;
 import io.clusterjar.engine.site.SlotRequest;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.util.List;
@@ -112,6 +114,7 @@ class ResizeSimulationTest {
             {3, 4, 2}, {4, 3, 1}, {3, 4, 1}, {4, 3, 2}, {2, 3, 1}, {3, 2, 1}, {2, 3, 0}, {3, 2, 0}, {5, 4, 2}
         };
 
+        private static final int MAX_EPISODES = 5;
         private static final List<SlotRequest> POINTS = List.of(
                 SlotRequest.RESERVE,
                 SlotRequest.FREEZE,
@@ -128,6 +131,9 @@ class ResizeSimulationTest {
         private final Random random;
         private final int shards;
         private final int removed;
+        /** True if the removed machine is down from the start. */
+        private final boolean abandoned;
+
         private int affectedDisk = -1;
         private Fault oldCopy;
 
@@ -145,19 +151,24 @@ class ResizeSimulationTest {
             random = site.random;
             shards = shape[1];
             removed = shape[1] < shape[0] ? random.nextInt(shape[0]) : -1;
+            abandoned = removed >= 0 && shape[2] > 0 && shards > 2 && random.nextInt(3) == 0;
         }
 
         void check() throws InterruptedException {
             try (run) {
                 run.startWriters();
                 run.machines().forEach(run::start);
-                if (site.replicas() > 0 && random.nextInt(4) == 0) {
+                run.rationed = true;
+                if (abandoned) {
+                    affectedDisk = removed;
+                    run.crash(removed, CrashMode.POWER_LOSS);
+                } else if (site.replicas() > 0 && random.nextInt(4) == 0) {
                     affectedDisk = random.nextInt(site.machines());
                     oldCopy = site.cluster.inject(FaultSpec.parse("rollback-disk " + names(site.nodes(affectedDisk))));
                 }
                 run.request(removed < 0 ? site.machines() - 1 : removed, removed < 0);
                 run.runTo(SlotRequest.FREEZE, 0);
-                for (int episodes = 2 + random.nextInt(4); episodes > 0; episodes--) {
+                for (int episode = 0; episode < MAX_EPISODES && runToAPoint(episode); episode++) {
                     runEpisode();
                 }
                 excuseUnrecognisedDisk();
@@ -165,10 +176,20 @@ class ResizeSimulationTest {
             }
         }
 
+        /** Returns false if no slots are left to move. The first point can be in the move that founds a shard. */
+        private boolean runToAPoint(int episode) {
+            int skipped = random.nextInt(episode > 0 && random.nextInt(4) == 0 ? 6 : 2);
+            return run.tryRunTo(POINTS.get(random.nextInt(POINTS.size())), skipped, 60_000);
+        }
+
+        private void start(int machine) {
+            if (!abandoned || machine != removed) {
+                run.start(machine);
+            }
+        }
+
         /** Injects faults at one or two points of a move, and lets the site recover. */
         private void runEpisode() throws InterruptedException {
-            int skipped = random.nextInt(random.nextInt(4) == 0 ? 9 : 3);
-            run.tryRunTo(POINTS.get(random.nextInt(POINTS.size())), skipped, 60_000);
             if (random.nextBoolean()) {
                 disturb(involvedMaster());
                 run.tryRunTo(POINTS.get(random.nextInt(POINTS.size())), 0, random.nextInt(6000));
@@ -179,11 +200,11 @@ class ResizeSimulationTest {
             }
             site.run(random.nextInt(random.nextBoolean() ? 1000 : 20_000));
             run.heal();
-            if (random.nextInt(3) == 0) {
+            if (random.nextBoolean()) {
                 run.proceed();
                 checkAvailability();
             }
-            run.machines().forEach(run::start);
+            run.machines().forEach(this::start);
             site.run(random.nextInt(5000));
         }
 
@@ -195,10 +216,13 @@ class ResizeSimulationTest {
             List<ClusterNode> replicas = master.isMaster() ? site.cluster.replicasOf(master) : List.of();
             String one = (replicas.isEmpty() ? master : replicas.get(random.nextInt(replicas.size()))).name();
             run.inject(
-                    switch (random.nextInt(5)) {
+                    switch (random.nextInt(8)) {
                         case 0, 1 -> "partition " + master.name() + " rest planes=replication";
                         case 2 -> "cut " + one + " rest planes=bus";
                         case 3 -> "partition " + one + " rest";
+                        case 4 -> "partition " + master.name() + " rest planes=bus";
+                        case 5 -> "latency " + master.name() + " rest latency=700ms jitter=100ms";
+                        case 6 -> "partition " + names(site.nodes(0)) + " rest oneWay=true";
                         default -> "partition " + names(site.nodes(site.machineOf(master))) + " rest";
                     });
         }
@@ -207,8 +231,8 @@ class ResizeSimulationTest {
             int kind = random.nextInt(8);
             if (kind < 2) {
                 run.cutPower();
-                run.machines().filter(each -> random.nextInt(4) > 0).forEach(run::start);
-            } else if (kind == 2 && machine != affectedDisk) {
+                run.machines().filter(each -> random.nextInt(4) > 0).forEach(this::start);
+            } else if (kind == 2 && machine != affectedDisk && site.isUp(machine)) {
                 site.close(machine);
             } else if (kind == 3 && affectedDisk < 0 && site.replicas() > 0) {
                 affectedDisk = machine;
@@ -224,24 +248,29 @@ class ResizeSimulationTest {
             }
         }
 
-        /** With two replicas, every key is confirmed while one machine is away, unless it has the only copy of a shard. */
+        /** Every key is served while one machine is away, and with two replicas also confirmed. */
         private void checkAvailability() {
             List<Integer> down =
                     run.machines().filter(each -> !site.isUp(each)).boxed().toList();
-            if (site.replicas() == 2 && down.size() == 1 && affectedDisk < 0) {
+            if (site.replicas() > 0
+                    && Math.min(shards, site.machines() - 1) > 2
+                    && down.size() == 1
+                    && affectedDisk < 0) {
                 site.note("machine " + down.get(0) + " stays away");
-                run.await(() -> hasNewShard() ? "" : run.findRejection(true));
+                run.await(() -> {
+                    String failure = run.findRejection(site.replicas() == 2);
+                    return site.cluster.nodes().stream().anyMatch(this::mayBlockItsSlots) ? "" : failure;
+                });
             }
         }
 
-        private boolean hasNewShard() {
-            return site.cluster.nodes().stream()
-                    .filter(ClusterNode::isRunning)
-                    .map(run::recordOf)
-                    .anyMatch(record -> record != null
-                            && record.move() != null
-                            && record.move().slots().count() == 1
-                            && removed < 0);
+        /** A new shard has one copy at first. With one replica, a shard cannot commit while a machine is away. */
+        private boolean mayBlockItsSlots(ClusterNode node) {
+            SlotRecord record = node.isRunning() ? run.recordOf(node) : null;
+            SlotMove move = record == null ? null : record.move();
+            return move != null
+                    && ((removed < 0 && move.slots().count() == 1)
+                            || (site.replicas() == 1 && move.stage() == SlotMove.Stage.FROZEN));
         }
 
         /** Applies the one exception of the guarantee: an outdated copy waited in vain for one that could recognise it. */

@@ -270,6 +270,60 @@ class ResizeTest {
     }
 
     @Test
+    void shouldKeepTheNewWritesWhenAShardThatWasGivenUpReturns() {
+        try (ResizedSite run = growing(2, 0)) {
+            add(run);
+            run.finish(3, -1);
+            run.crash(2, CrashMode.POWER_LOSS);
+            run.site.run(20_000);
+            run.site.acceptDataLoss(0);
+            run.forgetWrites();
+            run.await(() -> run.findRejection(true));
+
+            run.start(2);
+            run.site.run(20_000);
+
+            assertThat(run.site.nodes(2).get(0).keyCount()).isZero();
+            run.checkData();
+        }
+    }
+
+    @Test
+    void shouldNotTakeSlotsBackFromATargetThatHasFinishedButDoesNotServe() {
+        try (ResizedSite run = growing(3, 2)) {
+            add(run);
+            run.runTo(SlotRequest.ACCEPT, 1);
+            String key = run.movingKey(run.target);
+            run.runTo(SlotRequest.RELEASE, 0);
+            assertThat(run.writeAt(run.target, key)).isTrue();
+
+            run.inject("partition " + run.target.name() + " rest planes=replication");
+            run.cutPower();
+            run.machines().forEach(run::start);
+            run.proceed();
+            run.site.run(15_000);
+
+            run.finish(4, -1);
+        }
+    }
+
+    @Test
+    void shouldPromoteAReplicaWhenANewMasterReturnsWithTheDiskOfAFreeNode() {
+        try (ResizedSite run = growing(3, 1)) {
+            run.start(3);
+            run.site.run(5000);
+            Fault oldCopy = run.site.cluster.inject(FaultSpec.parse("rollback-disk " + names(run.site.nodes(3))));
+            run.request(3, true);
+            run.runTo(SlotRequest.MEASURE, 3);
+
+            run.crash(3, CrashMode.POWER_LOSS);
+            oldCopy.close();
+
+            run.finish(4, -1);
+        }
+    }
+
+    @Test
     @Tag("slow")
     void shouldKeepEveryShardOnEnoughMachinesWhileOneLeaves() {
         try (ResizedSite run = new ResizedSite(1, 4, 4, 1, builder -> {})) {

@@ -50,6 +50,8 @@ final class ResizedSite implements AutoCloseable {
     ClusterNode source;
 
     ClusterNode target;
+    /** True if a move can begin only while the test waits for one of its requests. */
+    boolean rationed;
 
     private final Map<String, Set<String>> confirmed = new TreeMap<>();
     private final Map<Integer, SessionPool> clients = new TreeMap<>();
@@ -81,11 +83,14 @@ final class ResizedSite implements AutoCloseable {
 
     // ---- the resize
 
-    private void intercept(Address address, byte[][] command) {
+    private void intercept(Address address, byte[][] command) throws IOException {
         if (command.length < 3 || !text(command[1]).equals("clusterjar-slots")) {
             return;
         }
         SlotRequest request = SlotRequest.valueOf(text(command[2]).split(" ")[0]);
+        if (request == SlotRequest.MEASURE && rationed && trap == null) {
+            throw new IOException("the next move is kept for the next fault");
+        }
         ClusterNode node = site.cluster.nodes().stream()
                 .filter(each -> Handles.server(each).clientAddress().equals(address))
                 .findFirst()
@@ -324,6 +329,7 @@ final class ResizedSite implements AutoCloseable {
 
     /** Heals the site, and waits until it has finished the resize by itself and serves all confirmed writes. */
     void finish(int shards, int removed) {
+        rationed = false;
         proceed();
         heal();
         machines().filter(machine -> machine != removed).forEach(this::start);

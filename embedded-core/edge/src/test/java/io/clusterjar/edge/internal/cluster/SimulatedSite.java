@@ -23,17 +23,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Machines and their drivers in virtual time. Each command of a driver takes a random time, so that rounds overlap. */
 final class SimulatedSite implements AutoCloseable {
+    /** Runs on the thread of a driver before each of its commands. */
+    interface CallHook {
+        void accept(Address node, byte[][] command) throws IOException;
+    }
+
     final EmbeddedCluster cluster;
     final Random random;
     final List<String> log = new ArrayList<>();
-    /** Runs on the thread of a driver before each of its commands. */
-    BiConsumer<Address, byte[][]> beforeCall = (node, command) -> {};
+    CallHook beforeCall = (node, command) -> {};
 
     private final ClusterSettings all;
     private final List<ClusterSettings> settings = new ArrayList<>();
