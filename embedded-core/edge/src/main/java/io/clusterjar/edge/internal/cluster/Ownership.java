@@ -177,7 +177,9 @@ final class Ownership {
             return;
         }
         SlotSet outdated = emptied ? held : common(settledSlots(node), taken);
-        if (!outdated.isEmpty() && (emptied || node.is(State.ACTIVE))) {
+        // The master of an emptied shard would wait for ever after a restart, because its replicas have been released.
+        boolean useless = record != null && record.move() == null && held.isEmpty() && !node.is(State.ACTIVE);
+        if (useless || (!outdated.isEmpty() && (emptied || node.is(State.ACTIVE)))) {
             List<String> command = SlotRequest.YIELD.command(shardOf(node), SlotRecord.format(outdated));
             steps.add(new Step(node, command, event, node.is(State.ACTIVE) ? 1 : 0)); // before it begins to serve
         }

@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.cluster;
 
+import io.clusterjar.engine.site.CopyPosition;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.ArrayList;
@@ -33,10 +34,45 @@ final class Recovery {
                 recovery.forget(lost, "");
             }
         }
+        for (NodeReport node : seen.reports()) {
+            if (recovery.replaceIfDemoted(node)) {
+                pending = "the master " + node.address() + " has returned as a replica, so its disk is outdated";
+            }
+        }
         if (pending.isEmpty() && !recovery.steps.isEmpty()) {
             pending = "former node IDs are being forgotten";
         }
         return new Plan(recovery.steps, pending);
+    }
+
+    /** Promotes the newest replica of a master that has no successor, and whose disk is from its time as a replica. */
+    private boolean replaceIfDemoted(NodeReport node) {
+        if (!seen.hasQuorum()
+                || seen.owners().stream().anyMatch(owner -> owner.id().equals(node.id()))
+                || node.self().isMaster()) {
+            return false;
+        }
+        NodeReport newest = seen.reports().stream()
+                .filter(replica -> replica.self().masterId().equals(node.id()))
+                .filter(replica -> seen.reports().stream()
+                        .noneMatch(other -> Ownership.shardOf(other).equals(Ownership.shardOf(replica))
+                                && CopyPosition.isNewer(other.position(), replica.position())))
+                .filter(replica -> replica.position() != null)
+                .filter(replica -> {
+                    ClusterNodesEntry known = replica.entry(node.id());
+                    return known != null
+                            && !known.slots().isEmpty()
+                            && seen.owners().stream()
+                                    .noneMatch(other -> Observation.overlap(other, known)
+                                            && (replica.record() == null || other.epoch() > known.epoch()));
+                })
+                .max(Comparator.comparing(NodeReport::id))
+                .orElse(null);
+        if (newest != null) {
+            steps.add(Step.of(newest, "replaces its master, whose disk is outdated", "FAILOVER", "TAKEOVER")
+                    .after(1));
+        }
+        return newest != null;
     }
 
     private boolean stillOwnsSlots(ClusterNodesEntry lost) {

@@ -231,7 +231,6 @@ class ResizeSimulationTest {
             int kind = random.nextInt(8);
             if (kind < 2) {
                 run.cutPower();
-                run.machines().filter(each -> random.nextInt(4) > 0).forEach(this::start);
             } else if (kind == 2 && machine != affectedDisk && site.isUp(machine)) {
                 site.close(machine);
             } else if (kind == 3 && affectedDisk < 0 && site.replicas() > 0) {
@@ -246,6 +245,7 @@ class ResizeSimulationTest {
                 oldCopy.close();
                 oldCopy = null;
             }
+            run.machines().filter(each -> kind < 2 && random.nextInt(4) > 0).forEach(this::start);
         }
 
         /** Every key is served while one machine is away, and with two replicas also confirmed. */

@@ -21,6 +21,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a resize carries, and how it ends in unusual situations. Runs in virtual time. */
 class ResizeTest {
@@ -320,6 +322,45 @@ class ResizeTest {
             oldCopy.close();
 
             run.finish(4, -1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, REDIS_7_2", "2, VALKEY_9_1"})
+    void shouldPromoteAReplicaWhenItsMasterReturnsWithTheDiskOfAReplica(int replicas, ServerVersion version) {
+        try (ResizedSite run = new ResizedSite(1, 3, 3, replicas, builder -> builder.version(version))) {
+            ClusterNode promoted = run.site.nodes(0).get(1);
+            run.site.run(3000);
+            Fault oldCopy = run.site.cluster.inject(FaultSpec.parse("rollback-disk " + promoted.name()));
+            run.call(promoted, "CLUSTER", "FAILOVER");
+            run.site.run(2000);
+            run.await(() -> run.findRejection(true));
+            assertThat(promoted.isMaster()).isTrue();
+
+            run.crash(0, CrashMode.POWER_LOSS);
+            oldCopy.close();
+            run.start(0);
+
+            run.await(() -> run.site.misplacement(3));
+            run.checkData();
+        }
+    }
+
+    @Test
+    void shouldEndARemovalWhenTheEmptiedMasterRestartsWithoutItsReplicas() {
+        try (ResizedSite run = new ResizedSite(1, 4, 4, 2, builder -> {})) {
+            run.request(3, false);
+            run.runTo(SlotRequest.FREEZE, 0);
+            run.proceed();
+            run.await(() -> run.source.slots().isEmpty()
+                            && run.site.cluster.replicasOf(run.source).isEmpty()
+                    ? ""
+                    : "the shard has not been emptied");
+
+            run.cutPower();
+            run.start(3);
+
+            run.finish(3, 3);
         }
     }
 

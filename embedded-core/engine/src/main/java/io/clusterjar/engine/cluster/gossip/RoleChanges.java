@@ -26,6 +26,9 @@ final class RoleChanges {
         }
         KnownNode known = from.master();
         KnownNode master = known != null && known.id().equals(packet.master) ? known : state.lookup(packet.master);
+        if (settings.isSite() && !from.slots().isEmpty() && (master == null || !master.isMaster())) {
+            return false; // it may have returned from an old disk, so its slots wait for a successor
+        }
         if (from.isMaster() && !demote(from, master, packet.configEpoch)) {
             return false;
         }
