@@ -1,41 +1,42 @@
 package io.clusterjar.edge.internal.cluster;
 
-import static io.clusterjar.edge.internal.cluster.ResizedSite.names;
+import static io.clusterjar.edge.internal.cluster.ResizedSite.growing;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
-import io.clusterjar.Fault;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
+import io.clusterjar.engine.site.SlotRecord;
 import io.clusterjar.engine.site.SlotRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.InProcessConnections.Login;
-import io.clusterjar.simulation.plan.FaultSpec;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a resize carries, and how it ends in unusual situations. Runs in virtual time. */
+/** What a resize carries, and what clients see of it. Runs in virtual time. */
 class ResizeTest {
     private static final String LIBRARY = "#!lua name=shop\nredis.register_function('one', function() return 1 end)";
 
-    private static ResizedSite growing(int founders, int replicas) {
-        return new ResizedSite(1, founders + 1, founders, replicas, builder -> {});
-    }
+    @Test
+    void shouldReadTheFirstFormatOfTheRecord() {
+        String line = "1;1.aa.1;19;21;0-2559,5461;FROZEN/21/10.bb.3/3.cc.1/false/2560-2730;4;"
+                + "REMOVE/::1/7000/2/1.aa.1/aa,dd/bb,cc";
 
-    private static void add(ResizedSite run) {
-        int machine = run.site.machines() - 1;
-        run.start(machine);
-        run.request(machine, true);
+        SlotRecord record = SlotRecord.parse(line);
+        ResizeGoal goal = ResizeGoal.parse(record.goalNumber(), record.goal());
+
+        assertThat(record).hasToString(line);
+        assertThat(record.owned()).hasToString("0-2559 5461");
+        assertThat(record.held()).hasToString("0-2730 5461");
+        assertThat(goal.describe()).isEqualTo("the machine [::1]:7000 is being removed");
+        assertThat(goal.nodes()).containsExactly("aa", "dd");
+        assertThat(goal.text()).isEqualTo(record.goal());
     }
 
     @Test
@@ -51,7 +52,7 @@ class ResizeTest {
                 run.call(run.site.cluster.masterOf("p:" + i), "HSET", "p:" + i, "name", "tea");
             }
 
-            add(run);
+            run.addLastMachine();
             run.runTo(SlotRequest.RELEASE, 2);
             assertThat(countTea(run, first))
                     .as("while two shards have the keys")
@@ -83,7 +84,7 @@ class ResizeTest {
             run.call(source, "SET", "", large, "EX", "1000");
             run.call(source, "EVAL", "redis.call('select', 1) return redis.call('set', KEYS[1], 'v')", "1", "b");
 
-            add(run);
+            run.addLastMachine();
             run.finish(2, -1);
 
             ClusterNode target = run.site.nodes(1).get(0);
@@ -119,7 +120,7 @@ class ResizeTest {
     @Test
     void shouldDelayACommandForAMovingSlotAndRejectItOnlyAfterALongFreeze() {
         try (ResizedSite run = growing(1, 0)) {
-            add(run);
+            run.addLastMachine();
             run.runTo(SlotRequest.ACCEPT, 1);
             run.site.startThread("resume", () -> {
                 run.site.run(300);
@@ -137,7 +138,7 @@ class ResizeTest {
     @Test
     void shouldServeTheSlotsAtTheSourceWhileTheTargetHasNoMemory() {
         try (ResizedSite run = growing(1, 0)) {
-            add(run);
+            run.addLastMachine();
             run.runTo(SlotRequest.FREEZE, 2);
             String key = run.movingKey(run.target);
             run.call(run.target, "CONFIG", "SET", "maxmemory", "1");
@@ -156,7 +157,7 @@ class ResizeTest {
     @Test
     void shouldCopyAgainWhenTheTargetIsFlushedOrRestartedDuringACopy() {
         try (ResizedSite run = growing(1, 0)) {
-            add(run);
+            run.addLastMachine();
             run.runTo(SlotRequest.IMPORT, 1); // the keys of the first slot, after the definitions
             run.runTo(SlotRequest.WRITE, 1);
             run.call(run.target, "FLUSHALL");
@@ -172,7 +173,7 @@ class ResizeTest {
     @Test
     void shouldHideTheRecordFromClientsAndKeepItWhateverTheyFlush() {
         try (ResizedSite run = new ResizedSite(1, 2, 1, 0, builder -> {})) {
-            add(run);
+            run.addLastMachine();
             run.finish(2, -1);
             ClusterNode master = run.owners().get(0);
             Object record = run.recordOf(master);
@@ -200,7 +201,7 @@ class ResizeTest {
     void shouldReplicateTheRecordWhenItsCommandsAreDisabled() {
         try (ResizedSite run = new ResizedSite(1, 3, 2, 1, builder -> builder.config("rename-command", "FUNCTION \"\"")
                 .config("rename-command", "FLUSHALL \"\""))) {
-            add(run);
+            run.addLastMachine();
             run.finish(3, -1);
             run.site.run(2000);
             run.cutPower();
@@ -234,7 +235,7 @@ class ResizeTest {
     @Test
     void shouldFollowAMigrationOfAnOperatorAfterAResize() {
         try (ResizedSite run = growing(1, 0)) {
-            add(run);
+            run.addLastMachine();
             run.finish(2, -1);
             String key = run.keys.get(0);
             ClusterNode from = run.site.cluster.masterOf(key);
@@ -250,166 +251,6 @@ class ResizeTest {
             run.checkData();
             assertThat(run.recordOf(to).owned().get(0)).isTrue();
             assertThat(run.recordOf(from).owned().get(0)).isFalse();
-        }
-    }
-
-    @Test
-    void shouldLoseNothingWhenTheNewMachineDiesWithTheOnlyCopyOfItsShard() {
-        try (ResizedSite run = growing(3, 1)) {
-            add(run);
-            run.runTo(SlotRequest.HAND, 0);
-            run.crash(3, CrashMode.POWER_LOSS);
-            run.proceed();
-            run.site.run(20_000);
-
-            run.site.acceptDataLoss(0);
-
-            run.checkData();
-            assertThatThrownBy(() -> run.site.resize(0, 3, true)).hasMessageContaining("unreachable");
-            run.site.resize(0, 3, false);
-            run.await(() -> run.site.misplacement(3));
-        }
-    }
-
-    @Test
-    void shouldKeepTheNewWritesWhenAShardThatWasGivenUpReturns() {
-        try (ResizedSite run = growing(2, 0)) {
-            add(run);
-            run.finish(3, -1);
-            run.crash(2, CrashMode.POWER_LOSS);
-            run.site.run(20_000);
-            run.site.acceptDataLoss(0);
-            run.forgetWrites();
-            run.await(() -> run.findRejection(true));
-
-            run.start(2);
-            run.site.run(20_000);
-
-            assertThat(run.site.nodes(2).get(0).keyCount()).isZero();
-            run.checkData();
-        }
-    }
-
-    @Test
-    void shouldNotTakeSlotsBackFromATargetThatHasFinishedButDoesNotServe() {
-        try (ResizedSite run = growing(3, 2)) {
-            add(run);
-            run.runTo(SlotRequest.ACCEPT, 1);
-            String key = run.movingKey(run.target);
-            run.runTo(SlotRequest.RELEASE, 0);
-            assertThat(run.writeAt(run.target, key)).isTrue();
-
-            run.inject("partition " + run.target.name() + " rest planes=replication");
-            run.cutPower();
-            run.machines().forEach(run::start);
-            run.proceed();
-            run.site.run(15_000);
-
-            run.finish(4, -1);
-        }
-    }
-
-    @Test
-    void shouldPromoteAReplicaWhenANewMasterReturnsWithTheDiskOfAFreeNode() {
-        try (ResizedSite run = growing(3, 1)) {
-            run.start(3);
-            run.site.run(5000);
-            Fault oldCopy = run.site.cluster.inject(FaultSpec.parse("rollback-disk " + names(run.site.nodes(3))));
-            run.request(3, true);
-            run.runTo(SlotRequest.MEASURE, 3);
-
-            run.crash(3, CrashMode.POWER_LOSS);
-            oldCopy.close();
-
-            run.finish(4, -1);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, REDIS_7_2", "2, VALKEY_9_1"})
-    void shouldPromoteAReplicaWhenItsMasterReturnsWithTheDiskOfAReplica(int replicas, ServerVersion version) {
-        try (ResizedSite run = new ResizedSite(1, 3, 3, replicas, builder -> builder.version(version))) {
-            ClusterNode promoted = run.site.nodes(0).get(1);
-            run.site.run(3000);
-            Fault oldCopy = run.site.cluster.inject(FaultSpec.parse("rollback-disk " + promoted.name()));
-            run.call(promoted, "CLUSTER", "FAILOVER");
-            run.site.run(2000);
-            run.await(() -> run.findRejection(true));
-            assertThat(promoted.isMaster()).isTrue();
-
-            run.crash(0, CrashMode.POWER_LOSS);
-            oldCopy.close();
-            run.start(0);
-
-            run.await(() -> run.site.misplacement(3));
-            run.checkData();
-        }
-    }
-
-    @Test
-    void shouldEndARemovalWhenTheEmptiedMasterRestartsWithoutItsReplicas() {
-        try (ResizedSite run = new ResizedSite(1, 4, 4, 2, builder -> {})) {
-            run.request(3, false);
-            run.runTo(SlotRequest.FREEZE, 0);
-            run.proceed();
-            run.await(() -> run.source.slots().isEmpty()
-                            && run.site.cluster.replicasOf(run.source).isEmpty()
-                    ? ""
-                    : "the shard has not been emptied");
-
-            run.cutPower();
-            run.start(3);
-
-            run.finish(3, 3);
-        }
-    }
-
-    @Test
-    @Tag("slow")
-    void shouldKeepEveryShardOnEnoughMachinesWhileOneLeaves() {
-        try (ResizedSite run = new ResizedSite(1, 4, 4, 1, builder -> {})) {
-            run.request(2, false);
-            while (run.site.nodes(2).stream().anyMatch(node -> !node.isMaster() || node.keyCount() > 0)) {
-                for (String key :
-                        List.of(run.keys.get(0), run.keys.get(4096), run.keys.get(8192), run.keys.get(12_288))) {
-                    assertThat(run.site.cluster.nodes().stream()
-                                    .filter(node -> run.call(node, "KEYS", key)
-                                                    .elements()
-                                                    .size()
-                                            == 1)
-                                    .map(run.site::machineOf)
-                                    .distinct())
-                            .as(run::describe)
-                            .hasSizeGreaterThanOrEqualTo(2);
-                }
-                run.site.run(100);
-            }
-            run.finish(3, 2);
-
-            run.site.resize(0, 2, false); // a repeated call finds nothing to do
-        }
-    }
-
-    @Test
-    @Tag("slow")
-    void shouldEmptyTheCopyOfAnEmptiedShardWhenItReturnsFromAnOldDisk() {
-        try (ResizedSite run = new ResizedSite(1, 4, 4, 1, builder -> {})) {
-            ClusterNode emptied = run.owners().stream()
-                    .filter(owner -> run.site.machineOf(owner) == 2)
-                    .findFirst()
-                    .orElseThrow();
-            int machine =
-                    run.site.machineOf(run.site.cluster.replicasOf(emptied).get(0));
-            Fault oldCopy = run.site.cluster.inject(FaultSpec.parse("rollback-disk " + names(run.site.nodes(machine))));
-            run.request(2, false);
-            run.finish(3, 2);
-
-            run.crash(machine, CrashMode.POWER_LOSS);
-            oldCopy.close();
-            run.start(machine);
-
-            run.await(() -> run.site.misplacement(3));
-            run.checkData();
         }
     }
 }

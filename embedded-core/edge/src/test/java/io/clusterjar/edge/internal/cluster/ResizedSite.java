@@ -77,6 +77,16 @@ final class ResizedSite implements AutoCloseable {
         await(() -> findRejection(true));
     }
 
+    /** Creates a site with one machine that has yet to start. */
+    static ResizedSite growing(int founders, int replicas) {
+        return new ResizedSite(1, founders + 1, founders, replicas, builder -> {});
+    }
+
+    void addLastMachine() {
+        start(site.machines() - 1);
+        request(site.machines() - 1, true);
+    }
+
     IntStream machines() {
         return IntStream.range(0, site.machines());
     }
