@@ -33,10 +33,14 @@ final class LoopbackSite implements AutoCloseable {
 
     /** Starts the machines, and waits until each master has a replica in sync. */
     void start() throws Exception {
+        startMachines();
+        awaitPlacement();
+    }
+
+    void startMachines() {
         for (int i = 0; i < MACHINES; i++) {
             machines.add(start(i));
         }
-        awaitPlacement();
     }
 
     EdgeRedis start(int machine) {

@@ -29,6 +29,9 @@ public record NodeVitals(
     /** The value of a time or an age that is unknown. */
     public static final long UNKNOWN = -1;
 
+    /** The time after which a pause or an fsync counts as an outage. */
+    private static final long LONG_PAUSE_MS = 5000;
+
     /**
      * The link of a replica to its master.
      *
@@ -57,6 +60,18 @@ public record NodeVitals(
             boolean saveFailed,
             boolean saveBlocksWrites,
             long lastSaveSeconds) {}
+
+    /** Returns true if the node cannot execute a write for a cause that other machines cannot see. */
+    boolean isBlocked() {
+        WriteObstacles.Pause pause = obstacles.pause();
+        return lacksReplicas
+                || storage.aofError != null
+                || storage.saveBlocksWrites
+                || obstacles.heapFull()
+                || obstacles.maxMemoryReached()
+                || obstacles.fsyncMs() > LONG_PAUSE_MS
+                || (pause != null && pause.elapsedMs() > LONG_PAUSE_MS);
+    }
 
     /** Reads the vitals. Unlike {@code INFO}, it does not wait for a script. */
     static NodeVitals of(NodeParts parts) {

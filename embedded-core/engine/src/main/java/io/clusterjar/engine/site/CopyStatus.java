@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lost the members that a master no longer waits for
  * @param current the replicas of a master that are at most a few seconds behind
  * @param moving the replicas of a master that are current or catching up
+ * @param blocked true if the node's memory, its disk or a long pause keeps it from executing writes
  */
 public record CopyStatus(
         State state,
@@ -20,8 +21,9 @@ public record CopyStatus(
         @Nullable CopyPosition position,
         List<String> lost,
         List<String> current,
-        List<String> moving) {
-    private static final int FIELD_COUNT = 7;
+        List<String> moving,
+ boolean blocked) {
+    private static final int FIELD_COUNT = 8;
 
     public enum State {
         /** Has restarted, possibly from an outdated disk. It neither serves nor follows until it is released. */
@@ -50,7 +52,8 @@ public record CopyStatus(
                 CopyPosition.parse(fields[3]),
                 Term.parseIds(fields[4]),
                 Term.parseIds(fields[5]),
-                Term.parseIds(fields[6]));
+                Term.parseIds(fields[6]),
+ Boolean.parseBoolean(fields[7]));
     }
 
     @Override
@@ -63,6 +66,7 @@ public record CopyStatus(
                 CopyPosition.format(position),
                 String.join(",", lost),
                 String.join(",", current),
-                String.join(",", moving));
+                String.join(",", moving),
+ Boolean.toString(blocked));
     }
 }

@@ -264,9 +264,9 @@ final class MasterRules {
         return config.isInjected(InjectedBug.SITE_CONFIRMS_ALONE) ? 1 : copies / 2 + 1;
     }
 
-    CopyStatus status(CopyStatus.State state) {
+    CopyStatus status(CopyStatus.State state, boolean blocked) {
         Ballot promise = contested.isAfter(copy.promise()) ? contested : copy.promise();
         return new CopyStatus(
-                state, ballot, promise, copy.position(), lost, followers.current(ballot), followers.moving());
+                state, ballot, promise, copy.position(), lost, followers.current(ballot), followers.moving(), blocked);
     }
 }

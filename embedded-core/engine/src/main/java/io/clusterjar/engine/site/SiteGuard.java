@@ -1,5 +1,6 @@
 package io.clusterjar.engine.site;
 
+import java.util.function.BooleanSupplier;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.ClusterGuard;
 import io.clusterjar.engine.cluster.gossip.ClaimRules;
@@ -31,6 +32,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     private final ReplicaRules replica;
     private final Confirmations confirmations;
     private final ServingCheck serving;
+    private final BooleanSupplier blocked;
     private final SlotOwner slots;
     private final SlotRequests slotRequests;
     private boolean started;
@@ -43,7 +45,9 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             Replication replication,
             AppendOnlyFile aof,
             Disk disk,
-            ScriptingService scripts) {
+            ScriptingService scripts,
+ BooleanSupplier blocked) {
+        this.blocked = blocked;
         this.engine = engine;
         this.cluster = cluster;
         this.replication = replication;
@@ -252,7 +256,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
                 update(false);
                 String field =
                         arguments.contains(SlotStatus.ARGUMENT) ? slots.status().toString() : "";
-                return call.reply().status(master.status(state()) + field);
+                return call.reply().status(master.status(state(), blocked.getAsBoolean()) + field);
             }
             case FOLLOW -> {
                 return follow(call, arguments);

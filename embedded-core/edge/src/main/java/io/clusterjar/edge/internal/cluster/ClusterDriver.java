@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.cluster;
 
+import io.clusterjar.engine.site.CopyStatus;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.deployment.Server;
 import java.io.IOException;
@@ -93,10 +94,22 @@ final class ClusterDriver {
             pending = state;
             changedAtMs = access.nowMs();
         }
-        listener.onState(pending);
+        listener.onState(pending.isEmpty() ? findBlockedMaster(seen, local) : pending);
         return !plan.isSettled() && (resizes.isBusy() || access.nowMs() - changedAtMs < BUSY_LIMIT_MS)
                 ? BUSY_PERIOD_MS
                 : IDLE_PERIOD_MS;
+    }
+
+    /** Returns a text if a master on another machine rejects writes, because this machine's clients depend on it. */
+    private static String findBlockedMaster(Observation seen, Map<Address, Server> local) {
+        for (NodeReport node : seen.reports()) {
+            CopyStatus status = node.status();
+            if (status != null && status.blocked() && seen.ownsSlots(node.self()) && !local.containsKey(node.address())) {
+                return "the master of " + Observation.nameOf(node.self()) + " rejects writes. The health of "
+                        + node.address().host() + " has the cause";
+            }
+        }
+        return "";
     }
 
     /** Names the nodes, unless they have a name in a later state. Returns false if this machine was removed. */

@@ -67,6 +67,20 @@ class SiteScenariosTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"full-heap node-4,node-5,node-6", "config node-4 name=maxmemory value=1"})
+    void shouldGiveAReasonWhenTheMasterOfAnotherMachineRejectsWrites(String fault) {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            SiteWorkload workload = confirmEveryKey(site);
+            site.cluster.inject(FaultSpec.parse(fault));
+            assertThat(SiteWorkload.KEYS).anyMatch(key -> workload.write(0, key, false).contains("OOM"));
+
+            site.run(3000);
+
+            assertThat(site.health(0).reasons()).singleElement().asString().contains("5461-10921 rejects writes");
+        }
+    }
+
     private static SiteWorkload confirmEveryKey(SimulatedSite site) {
         site.run(10_000);
         SiteWorkload workload = new SiteWorkload(site);

@@ -61,7 +61,6 @@ final class SiteWorkload {
         inspector = InProcessConnections.administrative(
                 Handles.deployment(site.cluster).launcher());
         clients = new SessionPool[site.machines()];
-        Arrays.setAll(clients, machine -> new SessionPool("machine-" + machine, site.servers(machine)));
         cleanSinceMs = new long[site.machines()];
         Arrays.fill(cleanSinceMs, NEVER);
     }
@@ -97,6 +96,9 @@ final class SiteWorkload {
 
     /** Returns the cause of a failure, or an empty string. */
     String write(int machine, String key, boolean confirm) {
+        if (clients[machine] == null) {
+            clients[machine] = new SessionPool("machine-" + machine, site.servers(machine));
+        }
         String value = machine + "." + values++;
         CallOptions options = CallOptions.DEFAULT.withTimeout(Duration.ofSeconds(site.random.nextInt(8) == 0 ? 12 : 2));
         try {
