@@ -18,12 +18,12 @@ class ClusterGuideTest {
                     .port(6379)
                     .password(password)
                     .peers("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
-                    .replicas(1);
+                    .replicas(2);
         }
 
         public static void main(String[] args) throws InterruptedException {
             EdgeRedis edge = options(Path.of("data"), args[0], args[1]).start();
-            System.out.println("Start number " + edge.client().incr("starts"));
+            System.out.println("Start number " + edge.client().waitingForMajority().incr("starts"));
             Thread.currentThread().join(); // serves until SIGTERM
         }
     }
@@ -31,7 +31,7 @@ class ClusterGuideTest {
     @Test
     void shouldKeepAWriteThroughAPartitionAndALostDisk(@TempDir Path directory) {
         try (EdgeSite site = EdgeSite.start(Till.options(directory, "10.0.0.1", "secret"))) {
-            site.machine(0).client().waitingForReplicas(1).set("stock", "7");
+            site.machine(0).client().waitingForMajority().set("stock", "7");
 
             Fault partition = site.deployment().network().isolate(site.nodes(0));
             site.deployment().clock().advance(Duration.ofSeconds(15));

@@ -49,8 +49,8 @@ class TlsSiteTest {
             }
 
             EdgeRedis edge = site.machines.get(1);
-            EdgeClient replicated = edge.client().waitingForReplicas(1).withTimeout(Duration.ofSeconds(20));
-            replicated.set("order:42", "paid");
+            EdgeClient confirming = edge.client().waitingForMajority().withTimeout(Duration.ofSeconds(20));
+            confirming.set("order:42", "paid");
             for (EdgeRedis machine : site.machines) {
                 assertThat(machine.client().get("order:42")).isEqualTo("paid");
                 count++;
