@@ -140,7 +140,8 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
 
     @Override
     public boolean mayStandForElection() {
-        return !held && replica.hasData();
+        Term term = copy.term();
+        return !held && replica.hasData() && (term == null || term.everyMember().contains(id()));
     }
 
     @Override

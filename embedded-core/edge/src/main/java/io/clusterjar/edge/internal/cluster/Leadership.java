@@ -200,11 +200,12 @@ final class Leadership {
         return "the master of " + name() + " is missing, and " + newest.address() + " is about to replace it";
     }
 
-    /** Prefers the master, and then a copy with keys, among equal positions. */
+    /** Prefers the master, then a member, and then a copy with keys, among equal positions. */
     private NodeReport newest() {
         return copies.stream()
                 .max(Comparator.comparing(NodeReport::position, CopyPosition.ORDER)
                         .thenComparing(copy -> copy.self().isMaster())
+                        .thenComparing(NodeReport::isMember)
                         .thenComparing(copy -> !copy.is(State.INCOMPLETE))
                         .thenComparingLong(copy -> copy.position() == null ? copy.keys() : 0)
                         .thenComparing(NodeReport::id))

@@ -1,5 +1,8 @@
 package io.clusterjar.edge.internal.cluster;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.OptionalInt;
+import io.clusterjar.ClusterjarException;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.internal.cluster.SiteWorkload.Violation;
@@ -16,7 +19,7 @@ import java.util.stream.IntStream;
 final class SiteRun {
     /** Machines and replicas. */
     private static final int[][] SHAPES = {
-        {3, 2}, {3, 1}, {3, 2}, {2, 1}, {3, 2}, {4, 1}, {3, 1}, {5, 2}, {3, 2}, {3, 0}
+        {3, 2}, {3, 1}, {4, 2}, {2, 1}, {3, 2}, {4, 1}, {3, 1}, {5, 2}, {3, 2}, {3, 0}
     };
 
     private static final int EPISODES = 2;
@@ -61,7 +64,11 @@ final class SiteRun {
                 machines().forEach(workload::startWriter);
                 recover();
                 for (int episode = 0; episode < EPISODES; episode++) {
-                    runEpisode();
+                    if (site.machines() > Math.max(3, 1 + site.replicas()) && random.nextInt(3) == 0) {
+                        runResizes();
+                    } else {
+                        runEpisode();
+                    }
                 }
                 return null;
             } catch (Violation e) {
@@ -72,14 +79,63 @@ final class SiteRun {
         }
     }
 
-    private void runEpisode() throws InterruptedException {
-        workload.run(1000 + random.nextInt(2000));
+    private void injectFaults() throws InterruptedException {
+        workload.run(random.nextInt(3000));
         for (int count = 1 + random.nextInt(7); count > 0; count--) {
             faults.injectOne();
             excuseUnrecognisedDisk();
             workload.run(random.nextInt(List.of(300, 3000, 12_000, 30_000).get(random.nextInt(4))));
         }
         faults.heal();
+    }
+
+    /** Removes a machine under faults, and adds it again with an empty disk under further faults. */
+    private void runResizes() throws InterruptedException {
+        int leaving = random.nextInt(site.machines());
+        resizeUnderFaults(leaving, false);
+        await(() -> findRemoved().isPresent() ? "" : tryResize(leaving, false));
+        await(() -> findRemoved().isPresent() ? "" : "no machine reports its removal");
+        workload.checkSafety();
+
+        int joining = findRemoved().orElseThrow(); // another one, if they have swapped addresses
+        faults.crash(joining);
+        faults.replace(joining);
+        resizeUnderFaults(joining, true);
+        await(() -> tryResize(joining, true));
+        recover();
+    }
+
+    private void resizeUnderFaults(int machine, boolean add) throws InterruptedException {
+        AtomicBoolean returned = new AtomicBoolean();
+        site.startThread("operator", () -> {
+            site.note("result: " + tryResize(machine, add));
+            returned.set(true);
+        });
+        injectFaults();
+        machines().forEach(faults::start);
+        await(() -> returned.get() ? "" : "the resize has not returned");
+        excuseUnrecognisedDisk();
+    }
+
+    /** Returns the cause of a failure, or an empty string. */
+    private String tryResize(int machine, boolean add) {
+        site.note((add ? "add " : "remove ") + machine);
+        try {
+            site.resize((machine + 1) % site.machines(), machine, add);
+            return "";
+        } catch (ClusterjarException e) {
+            return e.getMessage();
+        }
+    }
+
+    private OptionalInt findRemoved() {
+        return machines()
+                .filter(machine -> site.health(machine).toString().contains("was removed"))
+                .findFirst();
+    }
+
+    private void runEpisode() throws InterruptedException {
+        injectFaults();
         while (2 * up().size() <= site.machines()) {
             faults.start(random.nextInt(site.machines()));
         }
@@ -115,7 +171,9 @@ final class SiteRun {
         site.acceptDataLoss(up().get(0));
         workload.forgetWrites();
         await(() -> findRejection(false));
-        machines().filter(machine -> !site.isUp(machine)).forEach(faults::replace);
+        int[] replaced = machines().filter(machine -> !site.isUp(machine)).toArray();
+        IntStream.of(replaced).forEach(faults::replace);
+        IntStream.of(replaced).forEach(machine -> await(() -> tryResize(machine, true)));
     }
 
     private void recover() {

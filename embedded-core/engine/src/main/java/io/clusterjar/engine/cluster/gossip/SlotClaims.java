@@ -201,7 +201,8 @@ final class SlotClaims {
                         && myself.slots().count() == 0
                         && myself.effectiveEpoch() < epoch
                         && claimant.isInShardOf(myself);
-        boolean failoverInRedis = settings.has(ClusterFeature.SHARD_AWARE_ROLES)
+        // A master of a site that has been away does not know the newer copies of its shard, and must keep its data.
+        boolean failoverInRedis = settings.has(ClusterFeature.SHARD_AWARE_ROLES) && !settings.isSite()
                 ? claimant.isInShardOf(myself)
                 : claimed.count() == lostSlots;
         boolean failover = local.claimRules().isSuccessor(claimant, failoverInRedis);
