@@ -156,11 +156,11 @@ final class Recovery {
                 && master.epoch() <= replica.self().epoch();
     }
 
-    /** A replica cannot forget its master. It follows the successor by gossip, or else is reset by the placement. */
+    /** A replica cannot forget its master. It follows the successor by gossip, or else is reset by the placement. The patience covers reports that contradict each other. */
     private void forget(ClusterNodesEntry lost, String event) {
         for (NodeReport node : seen.reports()) {
             if (node.entry(lost.id()) != null && !node.self().masterId().equals(lost.id())) {
-                steps.add(Step.of(node, event, "FORGET", lost.id()));
+                steps.add(Step.of(node, event, "FORGET", lost.id()).after(1));
             }
         }
     }

@@ -46,6 +46,16 @@ record ResizeGoal(
                 .orElse(null);
     }
 
+    /** Returns true if the site may have a machine without a shard, because one is joining or leaving. */
+    static boolean isOpen(List<NodeReport> reports) {
+        return reports.stream()
+                .map(NodeReport::record)
+                .filter(Objects::nonNull)
+                .filter(record -> !record.goal().isEmpty())
+                .map(record -> parse(record.goalNumber(), record.goal()))
+                .anyMatch(goal -> goal.kind == Kind.ADD || goal.kind == Kind.REMOVE);
+    }
+
     static ResizeGoal parse(long number, String text) {
         String[] fields = text.split("/", FIELD_COUNT + 1);
         if (fields.length < FIELD_COUNT) {

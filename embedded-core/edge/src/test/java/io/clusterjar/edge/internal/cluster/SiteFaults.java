@@ -24,6 +24,8 @@ final class SiteFaults {
     private Fault oldCopy;
 
     private boolean outdated;
+    /** True while an operator refers to a machine by its address. */
+    boolean keepsAddresses;
 
     SiteFaults(SimulatedSite site) {
         this.site = site;
@@ -163,7 +165,7 @@ final class SiteFaults {
     }
 
     private void swapAddresses(int one, int other) {
-        if (one != other) {
+        if (one != other && !keepsAddresses) {
             crash(one);
             crash(other);
             injectForGood("address " + names(one) + " swapWith=" + names(other));

@@ -1,7 +1,6 @@
 package io.clusterjar.edge.internal.cluster;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.OptionalInt;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
@@ -92,16 +91,16 @@ final class SiteRun {
     /** Removes a machine under faults, and adds it again with an empty disk under further faults. */
     private void runResizes() throws InterruptedException {
         int leaving = random.nextInt(site.machines());
+        faults.keepsAddresses = true;
         resizeUnderFaults(leaving, false);
-        await(() -> findRemoved().isPresent() ? "" : tryResize(leaving, false));
-        await(() -> findRemoved().isPresent() ? "" : "no machine reports its removal");
+        await(() -> tryResize(leaving, false));
+        faults.keepsAddresses = false;
         workload.checkSafety();
 
-        int joining = findRemoved().orElseThrow(); // another one, if they have swapped addresses
-        faults.crash(joining);
-        faults.replace(joining);
-        resizeUnderFaults(joining, true);
-        await(() -> tryResize(joining, true));
+        faults.crash(leaving);
+        faults.replace(leaving);
+        resizeUnderFaults(leaving, true);
+        await(() -> tryResize(leaving, true));
         recover();
     }
 
@@ -126,12 +125,6 @@ final class SiteRun {
         } catch (ClusterjarException e) {
             return e.getMessage();
         }
-    }
-
-    private OptionalInt findRemoved() {
-        return machines()
-                .filter(machine -> site.health(machine).toString().contains("was removed"))
-                .findFirst();
     }
 
     private void runEpisode() throws InterruptedException {

@@ -87,7 +87,10 @@ final class BusSender {
         packet.clientDetails = state.myself().clientDetails();
         for (Map.Entry<String, Long> entry :
                 state.blacklist().remainingTtlsS(nowMs).entrySet()) {
-            packet.forgotten.add(new BusPacket.Forgotten(entry.getKey(), entry.getValue()));
+            // The last second is rounded up, so nodes that keep meeting a forgotten one would renew it for ever.
+            if (entry.getValue() > 1 || !settings.isSite()) {
+                packet.forgotten.add(new BusPacket.Forgotten(entry.getKey(), entry.getValue()));
+            }
         }
     }
 
