@@ -23,7 +23,8 @@ class ClusterGuideTest {
 
         public static void main(String[] args) throws InterruptedException {
             EdgeRedis edge = options(Path.of("data"), args[0], args[1]).start();
-            System.out.println("Start number " + edge.client().waitingForMajority().incr("starts"));
+            System.out.println(
+                    "Start number " + edge.client().waitingForMajority().incr("starts"));
             Thread.currentThread().join(); // serves until SIGTERM
         }
     }

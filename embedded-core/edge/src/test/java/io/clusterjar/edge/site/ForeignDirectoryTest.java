@@ -37,7 +37,8 @@ class ForeignDirectoryTest {
             EdgeRedis first = site.machines.get(0);
             awaitReason(first, site.peers.get(2) + " (has the directory of another site");
             Poll.until(first + " is ready", () -> first.health().isReady());
-            assertThat(Counters.KEYS).allSatisfy(key -> assertThat(first.client().get(key)).isEqualTo("ours"));
+            assertThat(Counters.KEYS)
+                    .allSatisfy(key -> assertThat(first.client().get(key)).isEqualTo("ours"));
             awaitReason(site.machines.get(2), "has the directory of another site");
         }
     }
@@ -59,7 +60,8 @@ class ForeignDirectoryTest {
             site.machines.add(site.start(2));
             site.awaitPlacement();
             assertThat(Counters.KEYS)
-                    .allSatisfy(key -> assertThat(site.machines.get(2).client().get(key)).isEqualTo("ours"));
+                    .allSatisfy(key ->
+                            assertThat(site.machines.get(2).client().get(key)).isEqualTo("ours"));
         }
     }
 

@@ -195,7 +195,8 @@ final class NodeParts {
 
     private void installGuard() {
         if (cluster != null && config.siteCopies() > 0) {
-            SiteGuard guard = new SiteGuard(engine, cluster, replication, aof, disk, scripts, () -> NodeVitals.of(this).isBlocked());
+            SiteGuard guard = new SiteGuard(engine, cluster, replication, aof, disk, scripts, () -> NodeVitals.of(this)
+                    .isBlocked());
             replication.setGuard(guard);
             cluster.setGuard(guard);
         } else if (config.protectsData()) {

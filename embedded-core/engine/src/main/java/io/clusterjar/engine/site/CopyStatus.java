@@ -22,7 +22,7 @@ public record CopyStatus(
         List<String> lost,
         List<String> current,
         List<String> moving,
- boolean blocked) {
+        boolean blocked) {
     private static final int FIELD_COUNT = 8;
 
     public enum State {
@@ -53,7 +53,7 @@ public record CopyStatus(
                 Term.parseIds(fields[4]),
                 Term.parseIds(fields[5]),
                 Term.parseIds(fields[6]),
- Boolean.parseBoolean(fields[7]));
+                Boolean.parseBoolean(fields[7]));
     }
 
     @Override
@@ -67,6 +67,6 @@ public record CopyStatus(
                 String.join(",", lost),
                 String.join(",", current),
                 String.join(",", moving),
- Boolean.toString(blocked));
+                Boolean.toString(blocked));
     }
 }

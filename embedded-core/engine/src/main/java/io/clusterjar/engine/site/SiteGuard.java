@@ -1,6 +1,5 @@
 package io.clusterjar.engine.site;
 
-import java.util.function.BooleanSupplier;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.ClusterGuard;
 import io.clusterjar.engine.cluster.gossip.ClaimRules;
@@ -20,6 +19,7 @@ import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
 import io.clusterjar.engine.scripting.ScriptingService;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the rules of a site to one node's replication, cluster state and commands. Confined to its thread. */
@@ -46,7 +46,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             AppendOnlyFile aof,
             Disk disk,
             ScriptingService scripts,
- BooleanSupplier blocked) {
+            BooleanSupplier blocked) {
         this.blocked = blocked;
         this.engine = engine;
         this.cluster = cluster;

@@ -1,7 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
-import io.clusterjar.engine.site.CopyStatus;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.CopyStatus;
 import io.clusterjar.internal.deployment.Server;
 import java.io.IOException;
 import java.time.Duration;
@@ -104,7 +104,10 @@ final class ClusterDriver {
     private static String findBlockedMaster(Observation seen, Map<Address, Server> local) {
         for (NodeReport node : seen.reports()) {
             CopyStatus status = node.status();
-            if (status != null && status.blocked() && seen.ownsSlots(node.self()) && !local.containsKey(node.address())) {
+            if (status != null
+                    && status.blocked()
+                    && seen.ownsSlots(node.self())
+                    && !local.containsKey(node.address())) {
                 return "the master of " + Observation.nameOf(node.self()) + " rejects writes. The health of "
                         + node.address().host() + " has the cause";
             }

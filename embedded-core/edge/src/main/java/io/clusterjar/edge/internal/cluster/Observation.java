@@ -76,7 +76,11 @@ final class Observation {
         // Each machine has one shard, and the peers can list machines that were removed or lack some that were added.
         long size = members.values().stream().filter(this::ownsSlots).count();
         for (NodeReport report : reports.values()) { // the reports can miss a master that is being replaced
-            size = Math.max(size, report.view().stream().filter(entry -> !entry.slots().isEmpty()).count());
+            size = Math.max(
+                    size,
+                    report.view().stream()
+                            .filter(entry -> !entry.slots().isEmpty())
+                            .count());
         }
         long expected = size + (!missing.isEmpty() && ResizeGoal.isOpen(nodeReports) ? 1 : 0);
         accounted = restIsLost || (duplicate.isEmpty() && countMachines(machines, Integer.MAX_VALUE) >= expected);

@@ -170,7 +170,8 @@ final class SimulatedSite implements AutoCloseable {
 
     void resize(int caller, int machine, boolean add) {
         try (NodeAccess access = new SiteAccess(Handles.server(nodes(caller).get(0)))) {
-            new Resizer(settings.get(caller), access).run(servers(machine).get(0).clientAddress(), add);
+            new Resizer(settings.get(caller), access)
+                    .run(servers(machine).get(0).clientAddress(), add);
         }
     }
 

@@ -123,7 +123,9 @@ final class SiteFaults {
     private void slowDown(int machine) {
         String fault = pick("slow-disk %s duration=700ms", "pause %s duration=3s", "pause %s duration=9s");
         if (site.isUp(machine)) {
-            site.nodes(machine).stream().filter(ClusterNode::isRunning).forEach(node -> inject(fault.formatted(node.name())));
+            site.nodes(machine).stream()
+                    .filter(ClusterNode::isRunning)
+                    .forEach(node -> inject(fault.formatted(node.name())));
         }
     }
 

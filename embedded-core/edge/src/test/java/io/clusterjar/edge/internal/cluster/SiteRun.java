@@ -1,6 +1,5 @@
 package io.clusterjar.edge.internal.cluster;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
@@ -8,6 +7,7 @@ import io.clusterjar.edge.internal.cluster.SiteWorkload.Violation;
 import io.clusterjar.engine.config.InjectedBug;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 

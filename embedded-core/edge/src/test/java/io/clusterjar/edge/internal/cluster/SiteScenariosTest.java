@@ -73,7 +73,8 @@ class SiteScenariosTest {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
             SiteWorkload workload = confirmEveryKey(site);
             site.cluster.inject(FaultSpec.parse(fault));
-            assertThat(SiteWorkload.KEYS).anyMatch(key -> workload.write(0, key, false).contains("OOM"));
+            assertThat(SiteWorkload.KEYS)
+                    .anyMatch(key -> workload.write(0, key, false).contains("OOM"));
 
             site.run(3000);
 

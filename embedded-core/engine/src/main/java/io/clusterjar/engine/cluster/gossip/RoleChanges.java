@@ -26,8 +26,10 @@ final class RoleChanges {
         }
         KnownNode known = from.master();
         KnownNode master = known != null && known.id().equals(packet.master) ? known : state.lookup(packet.master);
-        if (settings.isSite() && !from.slots().isEmpty() && (master == null || !master.isMaster())) {
-            return false; // it may have returned from an old disk, so its slots wait for a successor
+        if (settings.isSite()
+                && !from.slots().isEmpty()
+                && (master == null || !master.isMaster() || packet.configEpoch < from.configEpoch())) {
+            return false; // the packet may be late or from an old disk, so the slots wait for a successor
         }
         if (from.isMaster() && !demote(from, master, packet.configEpoch)) {
             return false;
