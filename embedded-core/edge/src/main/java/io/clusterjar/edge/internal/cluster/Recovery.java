@@ -36,7 +36,7 @@ final class Recovery {
         }
         for (NodeReport node : seen.reports()) {
             if (recovery.replaceIfDemoted(node)) {
-                pending = "the master " + node.address() + " has returned as a replica, so its disk is outdated";
+                pending = "the master " + node.address() + " has become a replica, and has no successor yet";
             }
         }
         if (pending.isEmpty() && !recovery.steps.isEmpty()) {

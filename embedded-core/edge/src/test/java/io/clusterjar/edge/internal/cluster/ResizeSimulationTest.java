@@ -100,11 +100,16 @@ class ResizeSimulationTest {
     private static void promoteAReplicaThatMissedTheGossip(ResizedSite run) {
         ClusterNode source = run.source;
         ClusterNode replica = run.site.cluster.replicasOf(source).get(0);
+        String key = run.movingKey(run.target);
+        run.rationed = true;
         run.inject("cut " + replica.name() + " rest planes=bus");
         run.runTo(SlotRequest.RELEASE, 0);
         run.proceed();
         run.site.run(1000);
         run.call(replica, "CLUSTER", "FAILOVER", "TAKEOVER");
+        run.heal();
+        run.site.run(3000);
+        run.writeAt(replica, key);
     }
 
     /** One seed. At most one disk is lost or rolled back. */
