@@ -128,8 +128,7 @@ class EdgeCommandTest {
         try (Invocation a = edge("a", Map.of(), "--port=" + port, "--replicas=0", peers);
                 Jedis survivor = new Jedis(LOOPBACK, portOf(a))) {
             try (Invocation b = edge("b", Map.of(), "--port=" + (port + 1), "--replicas=0", peers)) {
-                a.awaitOutput("the cluster is up");
-                b.awaitOutput("the cluster is up");
+                b.awaitOutput("all masters and replicas are in place");
             }
 
             assertThat(Invocation.start(home, "edge", "accept-data-loss", "--member", first)
