@@ -269,7 +269,11 @@ public final class FaultInjector {
         }
         FaultValue resolved = fault.with("node", namesOf(first), "swapWith", namesOf(second));
         Supplier<Fault> swap = () -> deployment.nodeController().relocations().swap(first, second, resolved);
-        return step ? NodeFaults.restartStep(first.get(0), resolved, true, swap::get) : swap.get();
+        return step
+                ? NodeFaults.restartStep(first.get(0), resolved, true, () -> {
+                    var unused = swap.get();
+                })
+                : swap.get();
     }
 
     private static Selector namesOf(List<Server> nodes) {
