@@ -81,8 +81,8 @@ final class SiteWorkload {
     private void writeWhileClean(int machine, String key) {
         long startMs = site.nowMs();
         boolean confirm = site.random.nextInt(4) > 0;
-        String failure;
-        while (!(failure = write(machine, key, confirm)).isEmpty() && cleanSinceMs[machine] <= startMs) {
+        String failure = write(machine, key, confirm);
+        while (!failure.isEmpty() && cleanSinceMs[machine] <= startMs) {
             if (site.nowMs() - startMs > DETECTION_MS) {
                 violations.add(new Violation(
                         Violation.Property.TRUTHFUL,
@@ -91,6 +91,7 @@ final class SiteWorkload {
                 return;
             }
             site.run(500);
+            failure = write(machine, key, confirm);
         }
     }
 
