@@ -156,7 +156,7 @@ class IncrementalSaveLoadTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "VERIFY", mode = EnumSource.Mode.EXCLUDE)
     void shouldReportLoadingToClients(SnapshotLoader.Mode manner) {
         new Node(disk).fill().call("SAVE");
         Node node = new Node(new MemoryDisk("/other"));

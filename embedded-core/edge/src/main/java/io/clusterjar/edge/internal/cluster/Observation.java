@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,13 +75,9 @@ final class Observation {
             report.view().forEach(this::addGossip);
         }
         // Each machine has one shard, and the peers can list machines that were removed or lack some that were added.
-        long size = members.values().stream().filter(this::ownsSlots).count();
+        long size = countShards(members.values().stream().filter(this::ownsSlots));
         for (NodeReport report : reports.values()) { // the reports can miss a master that is being replaced
-            size = Math.max(
-                    size,
-                    report.view().stream()
-                            .filter(entry -> !entry.slots().isEmpty())
-                            .count());
+            size = Math.max(size, countShards(report.view().stream()));
         }
         long expected = size + (!missing.isEmpty() && ResizeGoal.isOpen(nodeReports) ? 1 : 0);
         accounted = restIsLost || (duplicate.isEmpty() && countMachines(machines, Integer.MAX_VALUE) >= expected);
@@ -89,6 +86,14 @@ final class Observation {
             lost.addAll(restIsLost ? members.keySet() : displaced);
             lost.removeAll(reports.keySet());
         }
+    }
+
+    /** Counts two masters that claim the same slots once. */
+    private static long countShards(Stream<ClusterNodesEntry> nodes) {
+        return nodes.map(ClusterNodesEntry::slots)
+                .filter(slots -> !slots.isEmpty())
+                .distinct()
+                .count();
     }
 
     /** Counts the machines of which all nodes have reported, or at least {@code nodes}. */

@@ -107,8 +107,10 @@ final class PacketProcessor {
         if (packet.currentEpoch > state.currentEpoch || settings.has(InjectedBug.ACCEPTS_STALE_EPOCH)) {
             state.currentEpoch = packet.currentEpoch;
         }
-        if (packet.configEpoch > from.configEpoch()
-                && (packet.master.isEmpty() || !settings.has(ClusterFeature.SHARD_AWARE_ROLES))) {
+        // A replica sends its master's epoch. In a site, its former slots must not tie with those of its successor.
+        boolean keepsEpoch = settings.has(ClusterFeature.SHARD_AWARE_ROLES)
+                || (settings.isSite() && !from.slots().isEmpty());
+        if (packet.configEpoch > from.configEpoch() && (packet.master.isEmpty() || !keepsEpoch)) {
             from.configEpoch(packet.configEpoch);
             actions.onNewConfigEpoch(packet.configEpoch);
             state.defer(ClusterTodo.SAVE | ClusterTodo.FSYNC);
