@@ -3,8 +3,9 @@ package io.clusterjar.internal.deployment;
 import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.virtualnet.NameFaults;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
@@ -18,7 +19,7 @@ public final class VirtualResolver {
     private final String endpoint;
     private final NameResolver cache;
     /** The look-ups without an answer. The cache limits their number. */
-    private final List<Query> queries = new ArrayList<>();
+    private final Queue<Query> queries = new ConcurrentLinkedQueue<>();
 
     private record Query(String name, long startNs, Consumer<List<String>> onAnswer) {}
 
@@ -30,15 +31,25 @@ public final class VirtualResolver {
     }
 
     /** See {@link NameResolver#resolve}. */
-    public synchronized NameResolver.Answer resolve(String host) {
-        queries.removeIf(this::answerIfDue);
+    public NameResolver.Answer resolve(String host) {
+        answerDueQueries();
         return cache.resolve(host);
     }
 
     /** See {@link NameResolver#problems}. */
-    public synchronized List<String> problems() {
-        queries.removeIf(this::answerIfDue);
+    public List<String> problems() {
+        answerDueQueries();
         return cache.problems();
+    }
+
+    /** Takes each query out first, so that only one thread answers it. */
+    private void answerDueQueries() {
+        for (int left = queries.size(); left > 0; left--) {
+            Query query = queries.poll();
+            if (query != null && !answerIfDue(query)) {
+                queries.add(query);
+            }
+        }
     }
 
     private void lookUp(String name, Consumer<List<String>> onAnswer) {
