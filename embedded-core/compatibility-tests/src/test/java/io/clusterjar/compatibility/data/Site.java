@@ -32,8 +32,8 @@ final class Site implements AutoCloseable {
 
     private static final int MAX_PORT = 22_000;
 
-    /** The client port, the bus port and the port in a node's name, in {@code nodes.conf}. */
-    private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:|@|nodename=edge-)\\d+");
+    /** The client port and the bus port in {@code nodes.conf}, which its checksum does not cover. */
+    private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:|@)\\d+");
 
     private static final String PORT_FILE = "first-port.txt";
 
