@@ -64,7 +64,7 @@ final class ResizedSite implements AutoCloseable {
 
     /** Starts the first {@code founders} machines, and confirms a write to each key. */
     ResizedSite(long seed, int machines, int founders, int replicas, Consumer<EmbeddedClusterBuilder> options) {
-        site = new SimulatedSite(seed, machines, founders, replicas, options);
+        site = new SimulatedSite(seed, machines, founders, replicas, false, options);
         for (int i = 0; keys.size() < 128 + 4 + 1; i++) {
             int slot = Slots.slotOf(("k" + i).getBytes(StandardCharsets.US_ASCII));
             if (slot % 128 == 0 || slot % 4096 == 4095 || slot == 10_922) {

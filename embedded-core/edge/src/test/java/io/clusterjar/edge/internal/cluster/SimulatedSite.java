@@ -35,6 +35,9 @@ final class SimulatedSite implements AutoCloseable {
 
     final EmbeddedCluster cluster;
     final Random random;
+    /** True if the peers are host names. */
+    final boolean usesNames;
+
     final List<String> log = new ArrayList<>();
     CallHook beforeCall = (node, command) -> {};
 
@@ -49,13 +52,21 @@ final class SimulatedSite implements AutoCloseable {
 
     /** Creates machines that are switched off. The first {@code listed} have each other as peers, the rest all. */
     SimulatedSite(long seed, int machines, int listed, int replicas, ServerVersion version) {
-        this(seed, machines, listed, replicas, builder -> builder.version(version)
+        this(seed, machines, listed, replicas, false, builder -> builder.version(version)
                 .config("appendfsync", "always"));
     }
 
-    SimulatedSite(long seed, int machines, int listed, int replicas, Consumer<EmbeddedClusterBuilder> options) {
+    SimulatedSite(
+            long seed,
+            int machines,
+            int listed,
+            int replicas,
+            boolean usesNames,
+            Consumer<EmbeddedClusterBuilder> options) {
+        this.usesNames = usesNames;
         List<Address> peers = IntStream.range(0, machines)
-                .mapToObj(index -> new Address("127.0.0.1", 7000 + index * (1 + replicas)))
+                .map(machine -> machine * (1 + replicas))
+                .mapToObj(node -> new Address(usesNames ? "node-" + (node + 1) : "127.0.0.1", 7000 + node))
                 .toList();
         all = new ClusterSettings(peers, machines, replicas, 0);
         for (int index = 0; index < machines; index++) {

@@ -17,6 +17,7 @@ final class SiteFaults {
     private static final int NONE = -1;
 
     private final SimulatedSite site;
+    private final SiteWorkload workload;
     private final Random random;
     private final List<Fault> active = new ArrayList<>();
     private int affectedDisk = NONE;
@@ -27,14 +28,15 @@ final class SiteFaults {
     /** True while an operator refers to a machine by its address. */
     boolean keepsAddresses;
 
-    SiteFaults(SimulatedSite site) {
+    SiteFaults(SimulatedSite site, SiteWorkload workload) {
+        this.workload = workload;
         this.site = site;
         random = site.random;
     }
 
     void injectOne() throws InterruptedException {
         int machine = random.nextInt(site.machines());
-        switch (random.nextInt(17)) {
+        switch (random.nextInt(20)) {
             case 0, 1 -> crash(machine);
             case 2 -> {
                 crash(machine);
@@ -46,9 +48,10 @@ final class SiteFaults {
             case 7, 8 -> disturbNetwork(machine);
             case 9 -> stepClock(machine);
             case 10, 11, 12 -> affectDisk(machine);
-            case 13 -> swapAddresses(machine, random.nextInt(site.machines()));
+            case 13, 16 -> disturbAddresses(machine);
             case 14 -> slowDown(machine);
             case 15 -> inject("full-heap " + names(machine));
+            case 17, 18 -> leaveOnlyALaggingReplica();
             default -> heal();
         }
     }
@@ -115,6 +118,23 @@ final class SiteFaults {
                 });
     }
 
+    /** Lets one replica fall behind, and then removes the other copies, but not their machines, which still vote. */
+    private void leaveOnlyALaggingReplica() {
+        List<ClusterNode> replicas = site.cluster.replicas();
+        ClusterNode lagging = replicas.isEmpty() ? null : replicas.get(random.nextInt(replicas.size()));
+        ClusterNode master = lagging == null ? null : lagging.master().orElse(null);
+        if (master == null) {
+            return;
+        }
+        List<ClusterNode> others = new ArrayList<>(site.cluster.replicasOf(master));
+        others.remove(lagging);
+        others.add(master);
+        inject("partition " + master.name() + " " + lagging.name() + " planes=replication");
+        workload.run(3000);
+        others.forEach(node -> inject("partition " + node.name() + " rest"));
+        workload.run(random.nextInt(20_000));
+    }
+
     private void stepClock(int machine) {
         String offset = pick("-90s", "90s", "-3s", "-30d", "30d");
         site.nodes(machine).forEach(node -> inject("skew " + node.name() + " offset=" + offset));
@@ -163,6 +183,21 @@ final class SiteFaults {
                             .name() + " " + parameters);
         } catch (RuntimeException e) {
             assertThat(e).hasMessageContaining("matches no file");
+        }
+    }
+
+    private void disturbAddresses(int machine) {
+        if (!site.usesNames) {
+            swapAddresses(machine, random.nextInt(site.machines()));
+            return;
+        }
+        if (random.nextBoolean()) {
+            inject("dns " + pick("all", names(machine)) + pick(" fail=true", " delay=9s", " delay=2s fail=true"));
+        }
+        if (random.nextBoolean() && !keepsAddresses) {
+            crash(machine);
+            start(machine);
+            injectForGood("address " + names(machine) + " permanent=true host=127.0.0." + (2 + random.nextInt(3)));
         }
     }
 

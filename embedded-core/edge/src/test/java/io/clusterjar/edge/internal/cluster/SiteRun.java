@@ -38,7 +38,7 @@ final class SiteRun {
         int[] shape = SHAPES[(int) (seed % SHAPES.length)];
         Random options = new Random(seed * 0x9e3779b97f4a7c15L);
         ServerVersion[] versions = ServerVersion.values();
-        site = new SimulatedSite(seed, shape[0], shape[0], shape[1], builder -> {
+        site = new SimulatedSite(seed, shape[0], shape[0], shape[1], seed % 3 == 2, builder -> {
             builder.version(
                             options.nextBoolean()
                                     ? ServerVersion.REDIS_7_2
@@ -52,7 +52,7 @@ final class SiteRun {
         });
         random = site.random;
         workload = new SiteWorkload(site);
-        faults = new SiteFaults(site);
+        faults = new SiteFaults(site, workload);
     }
 
     /** Returns the first violation, or null. */

@@ -31,7 +31,7 @@ class SiteSimulationTest {
     @ParameterizedTest
     @CsvSource({
         "SITE_CONFIRMS_ALONE, 25",
-        "SITE_NEEDS_NO_WITNESS, 0",
+        "SITE_NEEDS_NO_WITNESS, 28",
         "SITE_REPLACES_NEWER_DATA, 17",
         "SITE_TRUSTS_A_RESTART, 1"
     })
