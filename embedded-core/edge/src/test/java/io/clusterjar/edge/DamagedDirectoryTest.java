@@ -24,6 +24,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +84,18 @@ class DamagedDirectoryTest {
         try (EdgeRedis edge = builder().outbox(OFFLINE, STREAM).start()) {
             assertThat(edge.client().get("stock")).isEqualTo("seven");
             assertThat(edge.outbox().pending()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldNotBeReadyWhenTheDirectoryIsRemovedUnderTheNode() throws IOException {
+        try (EdgeRedis edge = builder().start()) {
+            Files.move(directory.resolve("node-1"), elsewhere.resolve("node-1"));
+
+            central.await().until("it is noticed", () -> !edge.health().isReady());
+
+            assertThat(edge.health().reasons()).singleElement().asString().contains("was deleted or emptied");
         }
     }
 

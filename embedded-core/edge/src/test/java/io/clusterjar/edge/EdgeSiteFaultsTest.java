@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.Fault;
+import io.clusterjar.RedisModule;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +33,21 @@ class EdgeSiteFaultsTest {
 
     private static Fault inject(EdgeSite site, String text) {
         return site.deployment().inject(FaultSpec.parse(text));
+    }
+
+    /** Search registers its commands in upper case. */
+    @Test
+    void shouldNotConfirmTheWriteOfAModuleWithoutAReplica() {
+        try (EdgeSite site = EdgeSite.start(EdgeRedis.builder(directory)
+                .modules(RedisModule.SEARCH)
+                .port(6379)
+                .peers("till-1:6379", "till-2:6379", "till-3:6379"))) {
+            EdgeClient client = site.machine(0).client().waitingForMajority().withTimeout(Duration.ofSeconds(1));
+            inject(site, "partition node-1,node-2 rest planes=replication");
+
+            assertThatThrownBy(() -> client.execute("FT.SUGADD", "b", "word", "1"))
+                    .isInstanceOf(UnconfirmedWriteException.class);
+        }
     }
 
     @Test

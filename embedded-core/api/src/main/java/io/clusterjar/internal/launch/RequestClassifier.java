@@ -101,7 +101,7 @@ public final class RequestClassifier {
     /** Creates a classifier. Subcommands must follow their containers in {@code table}. */
     public RequestClassifier(List<CommandSpec> table) {
         for (CommandSpec spec : table) {
-            String name = spec.name();
+            String name = spec.name().toLowerCase(Locale.ROOT); // some modules register upper-case names
             Entry command = new Entry(spec, EFFECTS.getOrDefault(name, Effect.NONE));
             Entry container = commands.get(name.substring(0, Math.max(0, name.indexOf('|'))));
             if (container == null) {

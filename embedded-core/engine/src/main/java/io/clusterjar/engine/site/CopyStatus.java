@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param current the replicas of a master that are at most a few seconds behind
  * @param moving the replicas of a master that are current or catching up
  * @param blocked true if the node's memory, its disk or a long pause keeps it from executing writes
+ * @param clockMs the time of the node's wall clock
  */
 public record CopyStatus(
         State state,
@@ -22,8 +23,9 @@ public record CopyStatus(
         List<String> lost,
         List<String> current,
         List<String> moving,
-        boolean blocked) {
-    private static final int FIELD_COUNT = 8;
+        boolean blocked,
+        long clockMs) {
+    private static final int FIELD_COUNT = 9;
 
     public enum State {
         /** Has restarted, possibly from an outdated disk. It neither serves nor follows until it is released. */
@@ -53,7 +55,8 @@ public record CopyStatus(
                 Term.parseIds(fields[4]),
                 Term.parseIds(fields[5]),
                 Term.parseIds(fields[6]),
-                Boolean.parseBoolean(fields[7]));
+                Boolean.parseBoolean(fields[7]),
+                Long.parseLong(fields[8]));
     }
 
     @Override
@@ -67,6 +70,7 @@ public record CopyStatus(
                 String.join(",", lost),
                 String.join(",", current),
                 String.join(",", moving),
-                Boolean.toString(blocked));
+                Boolean.toString(blocked),
+                Long.toString(clockMs));
     }
 }

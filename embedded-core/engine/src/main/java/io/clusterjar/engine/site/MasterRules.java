@@ -264,9 +264,17 @@ final class MasterRules {
         return config.isInjected(InjectedBug.SITE_CONFIRMS_ALONE) ? 1 : copies / 2 + 1;
     }
 
-    CopyStatus status(CopyStatus.State state, boolean blocked) {
+    CopyStatus status(CopyStatus.State state, boolean blocked, long clockMs) {
         Ballot promise = contested.isAfter(copy.promise()) ? contested : copy.promise();
         return new CopyStatus(
-                state, ballot, promise, copy.position(), lost, followers.current(ballot), followers.moving(), blocked);
+                state,
+                ballot,
+                promise,
+                copy.position(),
+                lost,
+                followers.current(ballot),
+                followers.moving(),
+                blocked,
+                clockMs);
     }
 }

@@ -257,7 +257,9 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
                 update(false);
                 String field =
                         arguments.contains(SlotStatus.ARGUMENT) ? slots.status().toString() : "";
-                return call.reply().status(master.status(state(), blocked.getAsBoolean()) + field);
+                CopyStatus status = master.status(
+                        state(), blocked.getAsBoolean(), engine.env().nowMs());
+                return call.reply().status(status + field);
             }
             case FOLLOW -> {
                 return follow(call, arguments);

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * directory under different names. Each file is used by one thread at a time.
  */
 public final class FileDisk implements Disk {
-    private static final String LOCK_NAME = ".lock";
+    public static final String LOCK_NAME = ".lock";
+
     private static final String TEMPORARY_PREFIX = ".temp-";
     /** Prefix of files that a node renames once they are complete. */
     private static final String UNFINISHED_PREFIX = "temp-";

@@ -45,7 +45,6 @@ public final class Restore {
     private static final String UNVERIFIED = "restore-unverified";
     private static final String VERIFIED = "restore-verified";
     private static final String REPLACED = "replaced-";
-    private static final String LOCK_FILE = ".lock";
 
     private final Path directory;
     private final Path node;
@@ -233,7 +232,7 @@ public final class Restore {
             return false;
         }
         new FileDisk(node).close(); // a server process locks only this directory
-        boolean hasData = list(node).stream().anyMatch(entry -> !entry.endsWith(LOCK_FILE));
+        boolean hasData = list(node).stream().anyMatch(entry -> !entry.endsWith(FileDisk.LOCK_NAME));
         if (hasData && !replace) {
             throw failure(
                     "the directory already has data. Use an empty directory, or"

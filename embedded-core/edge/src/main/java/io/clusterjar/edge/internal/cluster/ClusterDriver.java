@@ -1,7 +1,6 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.CopyStatus;
 import io.clusterjar.internal.deployment.Server;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +39,12 @@ final class ClusterDriver {
 
         /** Called in each round with the peers that did not answer, each followed by its cause in parentheses. */
         default void onMissing(List<String> peers) {}
+
+        /** Called in each round with the slots that this machine's clients cannot use, or an empty string. */
+        default void onUnserved(String problem) {}
+
+        /** Called in each round with a difference between the machines' clocks, or an empty string. */
+        default void onClocks(String problem) {}
     }
 
     private final ClusterSettings settings;
@@ -59,6 +64,7 @@ final class ClusterDriver {
     private @Nullable Address own;
     private String pending = "starting";
     private long changedAtMs;
+    private long servedAtMs;
     private boolean closing;
 
     ClusterDriver(ClusterSettings settings, List<Server> nodes, NodeAccess access, Listener listener) {
@@ -72,6 +78,7 @@ final class ClusterDriver {
                 () -> nodes.stream().filter(Server::isRunning).map(Server::id).toList());
         nodeTimeoutMs = Long.parseLong(nodes.get(0).managedNode().initialParameter("cluster-node-timeout"));
         resizes = new ResizeDriver(settings, access, nodeTimeoutMs);
+        servedAtMs = access.nowMs();
     }
 
     /** Runs one round, and returns the time until the next. */
@@ -94,25 +101,18 @@ final class ClusterDriver {
             pending = state;
             changedAtMs = access.nowMs();
         }
-        listener.onState(pending.isEmpty() ? findBlockedMaster(seen, local) : pending);
+        listener.onState(pending.isEmpty() ? ServiceProblems.blockedMaster(seen, local.keySet()) : pending);
+        listener.onClocks(ServiceProblems.clockDifference(seen));
+        reportUnserved(local.isEmpty() ? "" : ServiceProblems.unservedSlots(seen));
         return !plan.isSettled() && (resizes.isBusy() || access.nowMs() - changedAtMs < BUSY_LIMIT_MS)
                 ? BUSY_PERIOD_MS
                 : IDLE_PERIOD_MS;
     }
 
-    /** Returns a text if a master on another machine rejects writes, because this machine's clients depend on it. */
-    private static String findBlockedMaster(Observation seen, Map<Address, Server> local) {
-        for (NodeReport node : seen.reports()) {
-            CopyStatus status = node.status();
-            if (status != null
-                    && status.blocked()
-                    && seen.ownsSlots(node.self())
-                    && !local.containsKey(node.address())) {
-                return "the master of " + Observation.nameOf(node.self()) + " rejects writes. The health of "
-                        + node.address().host() + " has the cause";
-            }
-        }
-        return "";
+    /** Reports only a gap that outlasts a failover, so that a crash does not take every machine out of service. */
+    private void reportUnserved(String problem) {
+        servedAtMs = problem.isEmpty() ? access.nowMs() : servedAtMs;
+        listener.onUnserved(access.nowMs() - servedAtMs > 2 * nodeTimeoutMs ? problem : "");
     }
 
     /** Names the nodes, unless they have a name in a later state. Returns false if this machine was removed. */

@@ -51,4 +51,22 @@ final class ClusterReporter implements ClusterDriver.Listener {
             monitor.clearCondition(CONDITION);
         }
     }
+
+    @Override
+    public void onUnserved(String problem) {
+        report("slots", Impact.NOT_READY, problem);
+    }
+
+    @Override
+    public void onClocks(String problem) {
+        report("clocks", Impact.DEGRADED, problem);
+    }
+
+    private void report(String condition, Impact impact, String problem) {
+        if (problem.isEmpty()) {
+            monitor.clearCondition(condition);
+        } else {
+            monitor.setCondition(condition, impact, problem);
+        }
+    }
 }

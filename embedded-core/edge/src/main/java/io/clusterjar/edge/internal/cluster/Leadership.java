@@ -89,7 +89,7 @@ final class Leadership {
             boolean related = report != null && report.position() != null
                     ? !CopyPosition.areUnrelated(report.position(), node.position())
                     : term.everyMember().contains(Term.memberOf(owner.id()));
-            if (related && seen.ownsSlots(owner)) {
+            if (related && seen.ownsSlots(owner) && (report != null || node.knowsOwner(owner.id()))) {
                 return owner;
             }
         }
@@ -121,7 +121,10 @@ final class Leadership {
 
     /** Adds the steps, and returns what keeps the shard from being served, or an empty string. */
     private String decide() {
-        if (master == null) {
+        NodeReport outsider = master != null && master.is(State.ACTIVE) ? null : findNewerOutsider();
+        if (outsider != null) {
+            return outsider.address() + " has newer data of " + name() + ", but follows another master";
+        } else if (master == null) {
             return replaceMaster();
         }
         CopyStatus status = master.status();
@@ -156,6 +159,17 @@ final class Leadership {
         }
         copies.forEach(copy -> release(copy, master.is(State.ACTIVE) ? 0 : patience(master)));
         return master.is(State.ACTIVE) ? "" : obstacle(master);
+    }
+
+    /** Returns a newer copy of this history that is not in {@link #copies}. An outdated disk brings back old roles. */
+    private @Nullable NodeReport findNewerOutsider() {
+        CopyPosition newest = copies.isEmpty() ? null : newest().position();
+        return seen.reports().stream()
+                .filter(node -> newest != null
+                        && !CopyPosition.areUnrelated(node.position(), newest)
+                        && CopyPosition.isNewer(node.position(), newest))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Two takeovers can choose the same epoch. Redis resolves that only while both masters can reach each other. */

@@ -29,6 +29,9 @@ record NodeReport(
         long keys,
         @Nullable CopyStatus status,
         SlotStatus slots) {
+    /** The difference up to which two clocks count as equal. It includes the time between two reports. */
+    static final long CLOCK_TOLERANCE_MS = 60_000;
+
     NodeReport(
             Address address,
             List<ClusterNodesEntry> view,
@@ -92,6 +95,10 @@ record NodeReport(
 
     Ballot promise() {
         return status == null ? Ballot.NONE : status.promise();
+    }
+
+    boolean hasClockAheadOf(NodeReport other) {
+        return status != null && other.status != null && status.clockMs() - other.status.clockMs() > CLOCK_TOLERANCE_MS;
     }
 
     boolean is(CopyStatus.State state) {

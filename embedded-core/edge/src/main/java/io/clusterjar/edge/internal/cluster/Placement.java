@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * foreign nodes take part, nothing moves.
  */
 final class Placement {
+    static final String TOO_FEW_MACHINES = "the site has fewer machines than each shard needs copies. Add a machine";
+
     private final Observation seen;
     private final int copies;
     /** The machine that is being removed, whose copies do not count, or -1. */
@@ -113,11 +115,21 @@ final class Placement {
         if (move.isPresent()) {
             return new Plan(List.of(move.get()), "masters and replicas are being spread over the machines");
         }
+        if (shards.stream().anyMatch(this::lacksCopy) && countMachinesWithCopies() < copies) {
+            return Plan.waiting(TOO_FEW_MACHINES);
+        }
         return shards.stream()
                 .filter(this::lacksCopy)
                 .findFirst()
                 .map(shard -> Plan.waiting("no machine has a free node for a replica of " + shard.name()))
                 .orElse(Plan.SETTLED);
+    }
+
+    private long countMachinesWithCopies() {
+        return shards.stream()
+                .flatMap(shard -> shard.machines().stream())
+                .distinct()
+                .count();
     }
 
     private boolean haveOneOwnerPerSlot() {
@@ -149,7 +161,8 @@ final class Placement {
                 String next = master.self().masterId();
                 if (master.isEmptyMaster()) {
                     steps.add(release(node));
-                } else if (shards.stream().anyMatch(shard -> shard.master().id().equals(next))) {
+                } else if (node.knowsOwner(next)
+                        && shards.stream().anyMatch(shard -> shard.master().id().equals(next))) {
                     steps.add(Step.of(node, "", "REPLICATE", next));
                 }
             }
@@ -255,7 +268,7 @@ final class Placement {
     /**
      * Finds the shortest chain of failovers from a machine with several masters to one with at least two fewer, and
      * returns the failover at the emptier end. One failover runs at a time, because concurrent elections split the
-     * votes.
+     * votes. A replica whose clock is ahead is left out, because it would expire keys early.
      */
     private Optional<Step> spreadMasters() {
         record Chain(int start, int end, @Nullable ClusterNodesEntry first) {}
@@ -273,6 +286,7 @@ final class Placement {
             for (Shard shard : shards) {
                 for (ClusterNodesEntry replica : shard.replicas()) {
                     if (seen.machineOf(replica) == chain.end()
+                            && !reportOf(replica).hasClockAheadOf(reportOf(shard.master()))
                             && visited.add(List.of(chain.start(), shard.masterMachine()))) {
                         chains.add(new Chain(
                                 chain.start(), shard.masterMachine(), chain.first() == null ? replica : chain.first()));

@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.site.CopyPosition;
+import io.clusterjar.engine.site.Term;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class Recovery {
                             && !known.slots().isEmpty()
                             && seen.owners().stream()
                                     .noneMatch(other -> Observation.overlap(other, known)
-                                            && (replica.record() == null || other.epoch() > known.epoch()));
+                                            && (other.epoch() > known.epoch() || isOfAnotherShard(other, replica)));
                 })
                 .max(Comparator.comparing(NodeReport::id))
                 .orElse(null);
@@ -73,6 +74,12 @@ final class Recovery {
                     .after(1));
         }
         return newest != null;
+    }
+
+    /** Returns false also if the shard has a record of its slots, which then decides between the claims. */
+    private static boolean isOfAnotherShard(ClusterNodesEntry node, NodeReport replica) {
+        Term term = replica.term();
+        return replica.record() == null && (term == null || !term.everyMember().contains(Term.memberOf(node.id())));
     }
 
     private boolean stillOwnsSlots(ClusterNodesEntry lost) {

@@ -68,7 +68,10 @@ final class Resizer {
             if (goal != null) {
                 await(seen -> pursue(seen, goal));
             }
-            await(seen -> Planner.plan(seen, settings.replicas()).pending());
+            await(seen -> {
+                String pending = Planner.plan(seen, settings.replicas()).pending();
+                return pending.equals(Placement.TOO_FEW_MACHINES) ? "" : pending; // it waits for the next call
+            });
         } catch (IOException e) {
             throw new ClusterjarException(failure + e.getMessage() + outlook(), e);
         } catch (InterruptedException e) {

@@ -6,8 +6,10 @@ import io.clusterjar.internal.deployment.DiskSpace;
 import io.clusterjar.internal.deployment.OperationalState;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.ClusterTime;
+import io.clusterjar.runtime.os.FileDisk;
 import io.clusterjar.runtime.tls.LoadedCertificates;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -161,6 +163,7 @@ final class WatchedNode {
             return;
         }
         diskSpace = DiskSpace.of(directory);
+        checkDirectory(Path.of(directory));
         SyncRecord current = lastSync;
         if (!needsSave(current, closing || !latest().state().isLinkUp() ? TOLERANCE_MS : SAVE_INTERVAL_MS)) {
             return;
@@ -176,6 +179,20 @@ final class WatchedNode {
         } catch (IOException e) {
             monitor.setCondition(
                     conditionKey(), Impact.DEGRADED, name() + ": cannot save the time of the last sync: " + e);
+        }
+    }
+
+    /** A node can write to deleted files, and fsync them, without an error. */
+    private void checkDirectory(Path path) {
+        String key = name() + " directory";
+        if (Files.notExists(path.resolve(FileDisk.LOCK_NAME))) {
+            monitor.setCondition(
+                    key,
+                    Impact.NOT_READY,
+                    name() + ": the directory " + path + " was deleted or emptied, so writes are no longer stored."
+                            + " Take a backup if this is the only copy, and restart");
+        } else {
+            monitor.clearCondition(key);
         }
     }
 

@@ -279,6 +279,16 @@ final class SimulatedSite implements AutoCloseable {
                 last = pending;
                 reporter.onState(pending);
             }
+
+            @Override
+            public void onUnserved(String problem) {
+                reporter.onUnserved(problem);
+            }
+
+            @Override
+            public void onClocks(String problem) {
+                reporter.onClocks(problem);
+            }
         });
     }
 

@@ -3,8 +3,12 @@ package io.clusterjar.edge.internal.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
+import io.clusterjar.Fault;
+import io.clusterjar.edge.EdgeHealth;
 import io.clusterjar.simulation.plan.FaultSpec;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +83,61 @@ class SiteScenariosTest {
             site.run(3000);
 
             assertThat(site.health(0).reasons()).singleElement().asString().contains("5461-10921 rejects writes");
+        }
+    }
+
+    @Test
+    void shouldBeReadyOnlyWhereEveryMasterIsReachable() {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            site.cluster.inject(FaultSpec.parse("partition node-1,node-2,node-3 node-4,node-5,node-6"));
+            site.run(8000);
+            assertThat(site.health(0).isReady()).isTrue();
+
+            site.run(5000);
+
+            assertThat(IntStream.range(0, 3).mapToObj(site::health))
+                    .extracting(EdgeHealth::isReady)
+                    .containsExactly(false, false, true);
+            assertThat(site.health(0).reasons())
+                    .contains("this machine reaches no master that serves slots 5461-10921");
+        }
+    }
+
+    @Test
+    void shouldGiveNoMasterToAMachineWhoseClockIsAhead() throws InterruptedException {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            site.run(10_000);
+            site.nodes(2).get(0).execute("SET", "a", "kept", "EX", "3600");
+            site.close(2);
+            List<Fault> skews = site.nodes(2).stream()
+                    .map(node -> site.cluster.inject(FaultSpec.parse("skew " + node.name() + " offset=2h")))
+                    .toList();
+            site.start(2, false);
+            site.run(60_000);
+
+            assertThat(site.nodes(2)).noneMatch(ClusterNode::isMaster);
+            assertThat(site.health(0).reasons()).singleElement().asString().contains("clock of 127.0.0.1:7006");
+
+            skews.forEach(Fault::close);
+            site.awaitPlacement(3);
+            assertThat(site.cluster.masterOf("a").execute("GET", "a")).isEqualTo("kept");
+        }
+    }
+
+    @Test
+    void shouldAddOneMachineAtATimeAfterTheLossOfTwo() {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            SiteWorkload workload = confirmEveryKey(site);
+            site.crash(1, CrashMode.POWER_LOSS);
+            site.crash(2, CrashMode.POWER_LOSS);
+            site.acceptDataLoss(0);
+
+            site.start(1, true);
+            site.resize(0, 1, true);
+
+            assertConfirms(site, workload);
+            site.run(2000);
+            assertThat(site.health(0).reasons()).containsExactly(Placement.TOO_FEW_MACHINES);
         }
     }
 

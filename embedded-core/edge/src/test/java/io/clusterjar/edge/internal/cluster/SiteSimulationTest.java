@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the guarantee of a site under random faults. {@code -Dclusterjar.test.siteSeeds=FIRST-LAST} selects seeds. */
 @Tag("slow")
@@ -25,6 +26,13 @@ class SiteSimulationTest {
         if (violation != null) {
             throw violation;
         }
+    }
+
+    /** In these seeds, a disk returns from a time when its node had another role. */
+    @ParameterizedTest
+    @ValueSource(longs = {110, 125})
+    void shouldKeepTheGuaranteeInSeedsThatHaveFoundAFault(long seed) throws InterruptedException {
+        shouldBeSafeAvailableAndTruthful(seed);
     }
 
     /** Each search starts at a seed that is known to fail, and continues if a change has moved the failure. */

@@ -126,7 +126,7 @@ final class SiteWorkload {
             }
         }
         for (int machine = 0; machine < cleanSinceMs.length; machine++) {
-            if (cleanSinceMs[machine] < site.nowMs() - DETECTION_MS) {
+            if (site.isClean(machine) && cleanSinceMs[machine] < site.nowMs() - DETECTION_MS) {
                 checkCopies(machine);
             }
         }
