@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -114,6 +115,24 @@ class DamagedDirectoryTest {
                         "appendonly.aof.1.incr.aof is damaged at byte", "checksum", "restoreReplacing");
         try (EdgeRedis edge = builder().restoreReplacing(backup).start()) {
             assertThat(edge.client().get("stock")).isEqualTo("seven");
+        }
+    }
+
+    @Test
+    void shouldLoadTheAofWhenAValueInAChronicleFileHasChanged() throws IOException {
+        String value = "seven" + "!".repeat(50_000); // too long for the checkpoint, also when compressed
+        try (EdgeRedis edge = builder().chronicle(100, 100).start()) {
+            edge.client().set("stock", value);
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            Path map = files.filter(file -> file.toString().endsWith(".map"))
+                    .findFirst()
+                    .orElseThrow();
+            replace(map.toString(), "seven", "eight");
+        }
+
+        try (EdgeRedis edge = builder().chronicle(100, 100).start()) {
+            assertThat(edge.client().get("stock")).isEqualTo(value);
         }
     }
 

@@ -123,7 +123,9 @@ final class ClusterDriver {
             try {
                 if (node.isRunning() && node.administer("CONFIG", "GET", Marker.PARAMETER) instanceof List<?> reply) {
                     Marker current = Marker.parse(String.valueOf(reply.get(1)));
-                    if (current == null || current.state().compareTo(state) < 0) {
+                    if (current == null
+                            || current.state().compareTo(state) < 0
+                            || (current.state() == state && !current.equals(marker))) {
                         var unused = node.administer("CONFIG", "SET", Marker.PARAMETER, marker.toString());
                     }
                     removed |= current != null && current.state() == Peer.State.REMOVED;
@@ -159,12 +161,15 @@ final class ClusterDriver {
         Set<String> planned = new HashSet<>();
         plan.steps().forEach(step -> planned.add(keyOf(step)));
         plannedSinceMs.keySet().retainAll(planned);
+        Set<String> repeated = Set.copyOf(plannedSinceMs.keySet());
         planned.forEach(key -> plannedSinceMs.putIfAbsent(key, access.nowMs()));
         String failure = "";
         for (Step step : plan.steps()) {
             Server node = local.get(step.node().address());
             try {
                 if (node != null
+                        // In one observation, a master that is read before its replica can look outdated.
+                        && (!step.isTakeover() || repeated.contains(keyOf(step)))
                         && !isTooEarly(step, plan)
                         && send(step)
                         && !step.event().isEmpty()) {

@@ -24,7 +24,7 @@ final class Planner {
         if (!seen.duplicate().isEmpty()) {
             return Plan.waiting(
                     seen.duplicate() + " have the same node ID, so the directory of one machine is a copy of"
-                            + " the other's. Stop that machine and empty its directory");
+                            + " the other's. Stop the machine that has the copy, and empty its directory");
         }
         String conflict = SiteIdentity.conflict(seen.reports());
         if (!conflict.isEmpty()) {

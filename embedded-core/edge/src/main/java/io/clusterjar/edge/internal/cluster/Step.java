@@ -38,6 +38,11 @@ record Step(NodeReport node, List<String> command, String event, int patience) {
         return command.equals(List.of("CLUSTER", "FAILOVER"));
     }
 
+    /** Returns true for a failover that ignores the master, and so drops the writes that it is executing. */
+    boolean isTakeover() {
+        return command.contains("TAKEOVER");
+    }
+
     boolean isReconnect() {
         return command.equals(SiteRequest.RECONNECT.command());
     }

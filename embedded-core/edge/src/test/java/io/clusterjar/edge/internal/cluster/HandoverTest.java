@@ -3,7 +3,10 @@ package io.clusterjar.edge.internal.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.simulation.plan.FaultSpec;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +28,35 @@ class HandoverTest {
 
             assertThat(replica.isMaster()).isTrue();
             assertThat(replica.execute("LLEN", "cart")).isEqualTo(2L);
+        }
+    }
+
+    /** A slow driver reads a new master before its term has begun, and that master's replica afterwards. */
+    @Test
+    void shouldNotReplaceASuccessorWhoseTermBeginsDuringAnObservation() throws Exception {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            for (String nodes : List.of("node-1,node-2,node-3", "node-4,node-5,node-6")) {
+                site.cluster.inject(FaultSpec.parse("latency " + nodes + " rest latency=20ms planes=replication"));
+            }
+            ThreadLocal<Address> last = new ThreadLocal<>();
+            site.beforeCall = (node, command) -> {
+                Address previous = last.get();
+                last.set(node);
+                if (previous != null
+                        && !previous.equals(node)
+                        && site.status(site.cluster.node(previous.port() - 7000))
+                                .startsWith("WAITING")) {
+                    site.run(1000);
+                }
+            };
+
+            for (int machine = 0; machine < 3; machine++) {
+                site.run(30_000);
+                assertThat(site.close(machine)).as(site::describe).isEmpty();
+                site.start(machine, false);
+            }
+
+            assertThat(site.log).noneMatch(line -> line.contains("takes over, because"));
         }
     }
 }

@@ -236,7 +236,7 @@ final class SimulatedSite implements AutoCloseable {
         return String.valueOf(node.execute("CLUSTER", "NODES"));
     }
 
-    private String status(ClusterNode node) {
+    String status(ClusterNode node) {
         try (NodeAccess access = new SiteAccess(Handles.server(node))) {
             return access.call(
                             Handles.server(node).clientAddress(),

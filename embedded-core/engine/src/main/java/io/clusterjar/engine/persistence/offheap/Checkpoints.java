@@ -186,7 +186,8 @@ public final class Checkpoints {
         for (long left = in.number(); left > 0; left--) {
             functions.add(in.bytes());
         }
-        BlobValueStore opened = attach(offHeapConfig.opener().open(cleanShutdown));
+        boolean trusted = cleanShutdown && !env.config().protectsData(); // only recovery verifies the checksums
+        BlobValueStore opened = attach(offHeapConfig.opener().open(trusted));
         Keyspace keys = dataset.databases();
         keys.read(in, opened);
         functions.forEach(dataset.libraries()::put);
@@ -195,7 +196,7 @@ public final class Checkpoints {
             throw new CorruptBlobStoreException(
                     "expected " + chunkCount + " off-heap value chunks, found " + opened.chunkCount(), null);
         }
-        opened.resume(keys.offHeapCount(), keys::forEachHandle, cleanShutdown);
+        opened.resume(keys.offHeapCount(), keys::forEachHandle, trusted);
         if (position.file().isEmpty() || !env.config().flag(ConfigKey.APPENDONLY)) {
             boolean aofEnabled = env.config().flag(ConfigKey.APPENDONLY);
             if (aofEnabled && !cleanShutdown && !aof.newestIncrementName().equals(header.newestPart())) {
