@@ -38,10 +38,10 @@ class SiteSimulationTest {
     /** Each search starts at a seed that is known to fail, and continues if a change has moved the failure. */
     @ParameterizedTest
     @CsvSource({
-        "SITE_CONFIRMS_ALONE, 25",
-        "SITE_NEEDS_NO_WITNESS, 28",
-        "SITE_REPLACES_NEWER_DATA, 17",
-        "SITE_TRUSTS_A_RESTART, 1"
+        "SITE_CONFIRMS_ALONE, 11",
+        "SITE_NEEDS_NO_WITNESS, 22",
+        "SITE_REPLACES_NEWER_DATA, 22",
+        "SITE_TRUSTS_A_RESTART, 11"
     })
     void shouldFindALostWriteWhenASafetyRuleIsBroken(InjectedBug bug, long firstSeed) throws InterruptedException {
         Violation found = null;
