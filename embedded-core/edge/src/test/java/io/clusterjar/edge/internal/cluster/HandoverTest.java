@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.simulation.plan.FaultSpec;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,10 +40,9 @@ class HandoverTest {
             for (String nodes : List.of("node-1,node-2,node-3", "node-4,node-5,node-6")) {
                 site.cluster.inject(FaultSpec.parse("latency " + nodes + " rest latency=20ms planes=replication"));
             }
-            ThreadLocal<Address> last = new ThreadLocal<>();
+            Map<Thread, Address> last = new HashMap<>();
             site.beforeCall = (node, command) -> {
-                Address previous = last.get();
-                last.set(node);
+                Address previous = last.put(Thread.currentThread(), node);
                 if (previous != null
                         && !previous.equals(node)
                         && site.status(site.cluster.node(previous.port() - 7000))
