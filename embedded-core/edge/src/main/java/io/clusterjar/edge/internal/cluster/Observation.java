@@ -86,6 +86,14 @@ final class Observation {
             lost.addAll(restIsLost ? members.keySet() : displaced);
             lost.removeAll(reports.keySet());
         }
+        if (accounted && missing.isEmpty() && !hasForeignNodes()) {
+            members.values().stream().filter(this::isLeftBehind).forEach(node -> lost.add(node.id()));
+        }
+    }
+
+    /** Returns true for the old ID of a node that has lost its disk and its address, so that nothing displaces it. */
+    private boolean isLeftBehind(ClusterNodesEntry node) {
+        return node.hasFlag("fail") && machineOf(node) < 0 && node.slots().isEmpty();
     }
 
     /** Counts two masters that claim the same slots once. */

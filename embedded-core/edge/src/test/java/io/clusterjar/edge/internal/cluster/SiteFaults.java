@@ -123,7 +123,7 @@ final class SiteFaults {
         List<ClusterNode> replicas = site.cluster.replicas();
         ClusterNode lagging = replicas.isEmpty() ? null : replicas.get(random.nextInt(replicas.size()));
         ClusterNode master = lagging == null ? null : lagging.master().orElse(null);
-        if (master == null) {
+        if (master == null || master.equals(lagging)) { // after a swap, it can have its own address as the master's
             return;
         }
         List<ClusterNode> others = new ArrayList<>(site.cluster.replicasOf(master));

@@ -134,7 +134,7 @@ final class SiteWorkload {
 
     private void checkCopies(int machine) {
         for (ClusterNode node : site.nodes(machine)) {
-            Write missing = findMissing(node, site.nowMs() - DETECTION_MS);
+            Write missing = node.isRunning() ? findMissing(node, site.nowMs() - DETECTION_MS) : null; // or just paused
             if (missing != null) {
                 throw new Violation(
                         node.isMaster() ? Violation.Property.SAFE : Violation.Property.TRUTHFUL,
