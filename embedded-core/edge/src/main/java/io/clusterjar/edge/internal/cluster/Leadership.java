@@ -174,7 +174,8 @@ final class Leadership {
 
     /** Two takeovers can choose the same epoch. Redis resolves that only while both masters can reach each other. */
     private boolean hasAbsentRival() {
-        return seen.owners().stream().anyMatch(other -> isAbsentRival(other) && Observation.overlap(other, owner));
+        return Stream.concat(seen.owners().stream(), seen.lostNodes().stream())
+                .anyMatch(other -> isAbsentRival(other) && Observation.overlap(other, owner));
     }
 
     private boolean isAbsentRival(ClusterNodesEntry other) {

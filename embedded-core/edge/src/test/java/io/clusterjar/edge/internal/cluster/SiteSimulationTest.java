@@ -28,9 +28,8 @@ class SiteSimulationTest {
         }
     }
 
-    /** In these seeds, a disk returns from a time when its node had another role, or is lost with its address. */
     @ParameterizedTest
-    @ValueSource(longs = {110, 125, 1148})
+    @ValueSource(longs = {110, 125, 1148, 1740})
     void shouldKeepTheGuaranteeInSeedsThatHaveFoundAFault(long seed) throws InterruptedException {
         shouldBeSafeAvailableAndTruthful(seed);
     }
