@@ -82,7 +82,7 @@ final class SiteWorkload {
         long startMs = site.nowMs();
         boolean confirm = site.random.nextInt(4) > 0;
         String failure = write(machine, key, confirm);
-        while (!failure.isEmpty() && cleanSinceMs[machine] <= startMs) {
+        while (!failure.isEmpty() && cleanSinceMs[machine] <= startMs && site.isClean(machine)) {
             if (site.nowMs() - startMs > DETECTION_MS) {
                 violations.add(new Violation(
                         Violation.Property.TRUTHFUL,
