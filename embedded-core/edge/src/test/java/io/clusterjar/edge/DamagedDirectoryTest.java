@@ -89,7 +89,7 @@ class DamagedDirectoryTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot move a directory with open files")
     void shouldNotBeReadyWhenTheDirectoryIsRemovedUnderTheNode() throws IOException {
         try (EdgeRedis edge = builder().start()) {
             Files.move(directory.resolve("node-1"), elsewhere.resolve("node-1"));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The reply to {@link SiteRequest#STATUS}. Later versions may append fields.
  *
  * @param ballot the term that a master serves or proposes
- * @param promise the latest term that the node has agreed to follow, has led, or has heard of from a replica
+ * @param promise the latest term that the node has agreed to follow, has led, or has received from a replica
  * @param position null for a node without data, or with data from a server that keeps no position
  * @param lost the members that a master no longer waits for
  * @param current the replicas of a master that are at most a few seconds behind

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * that their data is not newer. Only then does it serve clients and replicas. Confined to the node's thread.
  */
 final class MasterRules {
-    /** The time for which the request of a replica waits for the term to begin. The replica then asks again. */
+    /** The time for which the request of a replica waits for the term to begin. The replica then retries. */
     private static final long FOLLOW_TIMEOUT_MS = 2000;
 
     /** A replica with newer data asks once a second until it has taken over. After these ticks, it is unreachable. */

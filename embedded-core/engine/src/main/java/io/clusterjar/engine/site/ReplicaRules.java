@@ -101,7 +101,7 @@ final class ReplicaRules implements ReplicationGuard.Replica {
                 copy.clear();
                 incomplete = true;
             }
-            // Otherwise the request only tells the master that it must not serve.
+            // A newer replica promises nothing. Its request only stops the master from serving.
             if (!CopyPosition.isNewer(copy.position(), master.position())
                     || config.isInjected(InjectedBug.SITE_REPLACES_NEWER_DATA)) {
                 copy.promise(master.ballot());

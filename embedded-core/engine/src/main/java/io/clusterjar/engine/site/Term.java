@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A stretch of a shard's history with one master and one set of members. The members are the copies whose fsyncs
  * confirm a write.
  *
- * @param origin the first term of this history. Positions in different histories say nothing about each other
+ * @param origin the first term of this history. Positions in different histories are not comparable
  * @param members sorted {@linkplain #memberOf short IDs}
  * @param former the previous members until enough copies have stored their replacement, and then empty
  */

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * starts a look-up if that is old. A name has at most one look-up at a time. Thread-safe.
  */
 public final class NameResolver implements AutoCloseable {
-    /** The interval at which a caller asks again while an answer is {@linkplain Answer#isPending pending}. */
+    /** The interval at which a caller retries while an answer is {@linkplain Answer#isPending pending}. */
     public static final long POLL_MS = 10;
 
     /** The least recently used name is forgotten beyond this number. */
@@ -49,7 +49,7 @@ public final class NameResolver implements AutoCloseable {
      * What is known about a name.
      *
      * @param addresses the IP addresses of the last good answer, or none
-     * @param isPending true if a better answer may arrive soon, so that a caller with time left should ask again
+     * @param isPending true if a better answer may arrive soon, so that a caller with time left should retry
      */
     public record Answer(List<String> addresses, boolean isPending) {}
 
@@ -103,7 +103,8 @@ public final class NameResolver implements AutoCloseable {
     }
 
     /**
-     * Returns the first address of a host, after waiting in real time while the answer is pending.
+     * Returns the first address of a host, after waiting in real time while the answer is pending. It blocks, so
+     * an event loop must use {@link #resolve} instead.
      *
      * @throws UnknownHostException if no address is known after {@code limitMs}
      */

@@ -278,7 +278,7 @@ final class Leadership {
     private String obstacle(NodeReport waiting) {
         return isCovered(waiting) && seen.hasQuorum()
                 ? "the master of " + name() + " is waiting for the other copies, which may have newer data"
-                : "the master of " + name() + " may lack confirmed writes, and too few copies answer to tell. "
+                : "the master of " + name() + " may lack confirmed writes, and too few copies answer to check. "
                         + REMEDY;
     }
 

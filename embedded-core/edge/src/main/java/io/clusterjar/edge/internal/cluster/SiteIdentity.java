@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells sites apart. A site is identified by the IDs of its nodes, which each directory stores in {@code nodes.conf}.
+ * Distinguishes sites by the IDs of its nodes, which each directory stores in {@code nodes.conf}.
  * Two nodes belong to one site if a chain of shared IDs connects their views.
  */
 final class SiteIdentity {

@@ -101,7 +101,7 @@ final class SiteRun {
         faults.replace(leaving);
         resizeUnderFaults(leaving, true);
         if (faults.hasAffectedADisk() && site.health(0).toString().matches(".*no copy of slots \\d+ is reachable.*")) {
-            site.acceptDataLoss(0); // a new shard has lost its only copy, which the guide says has no confirmed write
+            site.acceptDataLoss(0); // a new shard has lost its only copy, which has no confirmed write
         }
         await(() -> tryResize(leaving, true));
         recover();
