@@ -1,6 +1,7 @@
 package io.clusterjar.edge;
 
 import io.clusterjar.edge.internal.backup.Backup;
+import io.clusterjar.edge.internal.backup.BackupSchedule;
 import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.cluster.ClusterMember;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
@@ -152,6 +153,10 @@ public final class EdgeRedis implements AutoCloseable {
             machine.closeAfter(e);
             throw e;
         }
+    }
+
+    EdgeRedis schedule(BackupSchedule backups) {
+        throw new UnsupportedOperationException();
     }
 
     ClusterMember member(String operation) {

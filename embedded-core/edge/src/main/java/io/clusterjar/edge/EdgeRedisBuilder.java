@@ -4,6 +4,7 @@ import io.clusterjar.ChronicleStorage;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Storage;
+import io.clusterjar.edge.internal.backup.BackupSchedule;
 import io.clusterjar.edge.internal.backup.Restore;
 import io.clusterjar.edge.internal.cluster.ClusterLauncher;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
@@ -17,6 +18,7 @@ import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -60,6 +62,7 @@ public final class EdgeRedisBuilder {
     private ServerVersion version = ServerVersion.REDIS_7_2;
     private @Nullable Path aclFile;
     private @Nullable Restore restore;
+    private @Nullable BackupSchedule backups;
     private @Nullable UpstreamSettings upstream;
     private List<Address> peers = List.of();
     private int machines;
@@ -122,6 +125,18 @@ public final class EdgeRedisBuilder {
                 Objects.requireNonNull(key, "key"),
                 Objects.requireNonNull(caCertificate, "caCertificate"));
         return this;
+    }
+
+    /**
+     * Protects the clients, the replication and the cluster bus with the files that {@code clusterjar edge certificates}
+     * writes: {@code machine.crt}, {@code machine.key} and {@code ca.crt}. Every connection needs a certificate of that
+     * CA.
+     *
+     * @since 0.2.0
+     */
+    public EdgeRedisBuilder tls(Path directory) {
+        tls = TlsFiles.in(Objects.requireNonNull(directory, "directory"));
+        return config("tls-auth-clients", "yes");
     }
 
     /** Sets the server version to emulate. The default is Redis 7.2. A replica needs its master's or a later one. */
@@ -210,6 +225,17 @@ public final class EdgeRedisBuilder {
      */
     public EdgeRedisBuilder restoreReplacing(Path file) {
         restore = new Restore(directory, Objects.requireNonNull(file, "file"), true);
+        return this;
+    }
+
+    /**
+     * Writes a {@linkplain EdgeRedis#backup backup} into a directory at an interval, and deletes all but the newest.
+     *
+     * @param keep the number of backups to keep
+     * @since 0.2.0
+     */
+    public EdgeRedisBuilder backups(Path directory, Duration interval, int keep) {
+        backups = new BackupSchedule(directory, interval, keep);
         return this;
     }
 
@@ -365,6 +391,7 @@ public final class EdgeRedisBuilder {
                 configFiles,
                 aclFile,
                 upstream,
+                outbox.limits(),
                 listeners);
     }
 
@@ -377,9 +404,10 @@ public final class EdgeRedisBuilder {
     public EdgeRedis start() {
         OutboxSettings outboxSettings = outboxSettings();
         ClusterSettings cluster = clusterSettings();
-        return cluster == null
+        EdgeRedis edge = cluster == null
                 ? new EdgeRedis(startStandalone(), outboxSettings)
                 : new EdgeRedis(ClusterLauncher.start(settings(), cluster), outboxSettings).join(cluster, false);
+        return backups == null ? edge : edge.schedule(backups);
     }
 
     @Nullable

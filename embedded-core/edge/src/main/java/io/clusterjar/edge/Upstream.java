@@ -78,6 +78,11 @@ public final class Upstream {
                 Objects.requireNonNull(caCertificate, "caCertificate")));
     }
 
+    /** Requires the server's certificate to be issued for {@link #host()}. It needs TLS. */
+    public Upstream checkingHostName() {
+        throw new UnsupportedOperationException();
+    }
+
     private Upstream withTls(TlsFiles files) {
         return new Upstream(new UpstreamSettings(host(), port(), settings.user(), settings.password(), files));
     }

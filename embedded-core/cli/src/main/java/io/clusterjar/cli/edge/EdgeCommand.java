@@ -47,6 +47,7 @@ public final class EdgeCommand implements Callable<Integer> {
         spec = CommandSpec.forAnnotatedObject(this);
         EdgeFlags.addTo(spec, EdgeOptions.ALL);
         MachineCommand.addTo(spec, context);
+        CertificatesCommand.addTo(spec, context);
     }
 
     /** Returns the command with its options. */

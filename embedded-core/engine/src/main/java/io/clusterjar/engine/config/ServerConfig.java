@@ -67,6 +67,7 @@ public final class ServerConfig {
     private boolean protectsData;
     private boolean continuesAfterDamage;
     private int siteCopies;
+    private @Nullable QueueLimits outboxLimits;
     private boolean changedProfile;
     private int changeIndex; // index of the parameter being changed, for the error reply
 
@@ -96,6 +97,7 @@ public final class ServerConfig {
         protectsData = other.protectsData;
         continuesAfterDamage = other.continuesAfterDamage;
         siteCopies = other.siteCopies;
+        outboxLimits = other.outboxLimits;
         changedProfile = other.changedProfile;
         imported = other.imported;
         modules = other.modules == null ? null : new ModuleSettings(other.modules);
@@ -177,6 +179,7 @@ public final class ServerConfig {
         converted.protectsData = protectsData;
         converted.continuesAfterDamage = continuesAfterDamage;
         converted.siteCopies = siteCopies;
+        converted.outboxLimits = outboxLimits;
         return converted;
     }
 
@@ -198,6 +201,7 @@ public final class ServerConfig {
                 && protectsData == other.protectsData
                 && continuesAfterDamage == other.continuesAfterDamage
                 && siteCopies == other.siteCopies
+                && Objects.equals(outboxLimits, other.outboxLimits)
                 && injectedBug == other.injectedBug;
     }
 
@@ -249,6 +253,15 @@ public final class ServerConfig {
     /** Returns the number of copies of each shard, or 0 outside an edge site. */
     public int siteCopies() {
         return siteCopies;
+    }
+
+    /** Lets an edge node queue events with its writes. Null means that its machine would not deliver them. */
+    public void outboxLimits(@Nullable QueueLimits limits) {
+        outboxLimits = limits;
+    }
+
+    public @Nullable QueueLimits outboxLimits() {
+        return outboxLimits;
     }
 
     /** Injects a bug. For this project's tests only. */

@@ -53,6 +53,7 @@ public final class ClusterLauncher {
     public static EmbeddedCluster startSite(MachineSettings settings, ClusterSettings cluster) {
         EmbeddedClusterBuilder builder =
                 siteBuilder(cluster).name(settings.name()).version(settings.version());
+        Handles.settings(builder).addCompletion(resolved -> resolved.config().outboxLimits(settings.outboxLimits()));
         settings.modules().forEach(builder::modules);
         settings.parameters().forEach(parameter -> builder.config(parameter.getKey(), parameter.getValue()));
         settings.configFiles().forEach(builder::configFile);

@@ -61,6 +61,7 @@ public final class MachineLauncher {
         settings.modules().forEach(builder::modules);
         NodeSettings nodeSettings = Handles.settings(builder);
         nodeSettings.useInProduction(production);
+        nodeSettings.addCompletion(resolved -> resolved.config().outboxLimits(settings.outboxLimits()));
         for (Map.Entry<String, String> parameter : settings.parameters()) {
             applyParameter(builder, parameter.getKey(), parameter.getValue());
         }

@@ -4,6 +4,7 @@ import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Storage;
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.engine.config.QueueLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param port the first client port; 0 for the configuration file's, or else a free one
  * @param parameters Redis parameters in the order of the calls
  * @param upstream the master of this machine's node, or null
+ * @param outboxLimits null if the machine has no outbox
  */
 public record MachineSettings(
         String name,
@@ -33,6 +35,7 @@ public record MachineSettings(
         List<Path> configFiles,
         @Nullable Path aclFile,
         @Nullable UpstreamSettings upstream,
+        @Nullable QueueLimits outboxLimits,
         List<Consumer<EdgeEvent>> listeners) {
 
     public MachineSettings {

@@ -10,6 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /** PEM files for one end of a TLS connection. A client without a certificate has only the CA. */
 public record TlsFiles(@Nullable Path certificate, @Nullable Path key, Path ca) {
+    /** Returns the files that {@code clusterjar edge certificates} writes for a machine. */
+    public static TlsFiles in(Path directory) {
+        return new TlsFiles(
+                directory.resolve("machine.crt"), directory.resolve("machine.key"), directory.resolve("ca.crt"));
+    }
+
     /**
      * Reads the files for a client. Like Redis, the client verifies the server's chain, but not its host name.
      *

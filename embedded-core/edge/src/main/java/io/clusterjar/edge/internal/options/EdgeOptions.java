@@ -9,14 +9,17 @@ import static io.clusterjar.edge.internal.options.EdgeOption.Kind.PATHS;
 import static io.clusterjar.edge.internal.options.EdgeOption.Kind.SECRET;
 import static io.clusterjar.edge.internal.options.EdgeOption.Kind.TEXT;
 import static io.clusterjar.edge.internal.options.EdgeOption.Kind.WORDS;
+import static io.clusterjar.frameworks.OptionType.DURATION;
 import static io.clusterjar.frameworks.OptionType.INT;
 import static io.clusterjar.frameworks.OptionType.LONG;
 import static io.clusterjar.frameworks.OptionType.MODULES;
 import static io.clusterjar.frameworks.OptionType.VERSION;
+import static java.util.Objects.requireNonNull;
 
 import io.clusterjar.RedisModule;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
+import io.clusterjar.edge.internal.machine.TlsFiles;
 import io.clusterjar.edge.internal.options.EdgeDescription.Value;
 import io.clusterjar.edge.internal.options.EdgeOption.Kind;
 import io.clusterjar.edge.internal.outbox.OutboxOptions;
@@ -54,6 +57,7 @@ public final class EdgeOptions {
     private List<EdgeOption> memberTable() {
         rows.add(new EdgeOption("member", ADDRESS, null, "at", "A running machine of the cluster. Required.", null));
         addLogin("member");
+        addPart("member", "member-tls-directory", PATH, "tls", "Directory with the files of `edge certificates`.");
         return List.copyOf(rows);
     }
 
@@ -81,6 +85,12 @@ public final class EdgeOptions {
                 "File that contains that password.",
                 (b, v) -> b.password(v.secretInFile()));
         add("acl-file", PATH, "aclFile", "ACL file.", (b, v) -> b.aclFile(v.file()));
+        add(
+                "tls-directory",
+                PATH,
+                "tls",
+                "Directory with the files of `edge certificates`. Every connection then needs a certificate.",
+                (b, v) -> b.tls(v.without("tls-cert").file()));
         add(
                 "tls-cert",
                 PATH,
@@ -120,6 +130,17 @@ public final class EdgeOptions {
                 "restoreReplacing",
                 "RDB file to restore once. Existing data is moved aside.",
                 (b, v) -> b.restoreReplacing(v.without("restore-from").path()));
+        add(
+                "backup-directory",
+                PATH,
+                "backups",
+                "Directory for scheduled backups.",
+                (b, v) -> b.backups(
+                        v.path(),
+                        v.with("backup-interval").as(DURATION),
+                        v.with("backup-keep").as(INT)));
+        addPart("backup-directory", "backup-interval", TEXT, "backups", "Time between two backups, such as 6h.");
+        addPart("backup-directory", "backup-keep", NUMBER, "backups", "Number of backups to keep.");
     }
 
     private void addOutbox() {
@@ -202,6 +223,12 @@ public final class EdgeOptions {
             String name, String method, String description, BiConsumer<EdgeRedisBuilder, Value> setter) {
         add(name, ADDRESS, method, description, setter);
         addLogin(name);
+        addPart(
+                name + "-tls-ca",
+                name + "-tls-check-host",
+                FLAG,
+                "checkingHostName",
+                "Require a certificate for that server's host name.");
     }
 
     private void addLogin(String name) {
@@ -226,13 +253,18 @@ public final class EdgeOptions {
         }
         Value ca = address.find(name + "-tls-ca");
         Value certificate = address.find(name + "-tls-cert");
-        if (ca == null) {
+        Value directory = address.find(name + "-tls-directory");
+        if (directory != null) {
+            TlsFiles files = TlsFiles.in(directory.without(name + "-tls-ca").file());
+            return upstream.tls(requireNonNull(files.certificate()), requireNonNull(files.key()), files.ca());
+        } else if (ca == null) {
             return upstream;
         }
-        return certificate == null
+        upstream = certificate == null
                 ? upstream.tls(ca.file())
                 : upstream.tls(
                         certificate.file(), certificate.with(name + "-tls-key").file(), ca.file());
+        return address.find(name + "-tls-check-host") == null ? upstream : upstream.checkingHostName();
     }
 
     private void add(

@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
+import io.clusterjar.engine.config.QueueLimits;
 import org.jspecify.annotations.Nullable;
 
 /** The outbox options of a builder, which may be set in any order. Not thread-safe. */
@@ -51,5 +52,11 @@ public final class OutboxOptions {
                     "outboxLimit, outboxWaitForReplicas and outboxWaitForFsync need outbox(central, stream)");
         }
         return null;
+    }
+
+    /** Returns null without an outbox. */
+    public @Nullable QueueLimits limits() {
+        OutboxSettings settings = settings();
+        return settings == null ? null : new QueueLimits(settings.maxEvents(), settings.maxBytes());
     }
 }

@@ -60,6 +60,7 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
                 List.of(),
                 null,
                 null,
+                null,
                 List.of());
     }
 
