@@ -2,6 +2,7 @@ package io.clusterjar.edge;
 
 import io.clusterjar.edge.internal.machine.TlsFiles;
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
+import io.clusterjar.edge.internal.machine.UpstreamTls;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +19,16 @@ import org.jspecify.annotations.Nullable;
 public final class Upstream {
     private static final int MAX_PORT = 65535;
 
-    private final UpstreamSettings settings;
+    /** The address and the login, without TLS. */
+    private final UpstreamSettings plain;
 
-    private Upstream(UpstreamSettings settings) {
-        this.settings = settings;
+    private final @Nullable TlsFiles tls;
+    private final boolean checksHostName;
+
+    private Upstream(UpstreamSettings plain, @Nullable TlsFiles tls, boolean checksHostName) {
+        this.plain = plain;
+        this.tls = tls;
+        this.checksHostName = checksHostName;
     }
 
     /** Returns the server at a host name or IP address. The name is resolved for each connection. */
@@ -37,7 +44,7 @@ public final class Upstream {
         if (port < 1 || port > MAX_PORT) {
             throw new IllegalArgumentException("port=" + port + " is not within 1 to " + MAX_PORT);
         }
-        return new Upstream(new UpstreamSettings(name, port, null, null, null));
+        return new Upstream(new UpstreamSettings(name, port, null, null, null), null, false);
     }
 
     /** Authenticates as the default user. */
@@ -57,12 +64,12 @@ public final class Upstream {
         if (Objects.requireNonNull(password, "password").isEmpty()) {
             throw new IllegalArgumentException("password is empty. Leave it out if the upstream server has none");
         }
-        return new Upstream(new UpstreamSettings(host(), port(), user, password, settings.tls()));
+        return new Upstream(new UpstreamSettings(host(), port(), user, password, null), tls, checksHostName);
     }
 
     /**
      * Connects with TLS, without a client certificate. As in Redis, the server's certificate must be signed by the CA,
-     * and its host name is not checked, so use a CA of your own.
+     * and its host name is not checked. Use a CA of your own, or add {@link #checkingHostName()}.
      *
      * @param caCertificate a PEM file
      */
@@ -78,32 +85,47 @@ public final class Upstream {
                 Objects.requireNonNull(caCertificate, "caCertificate")));
     }
 
-    /** Requires the server's certificate to be issued for {@link #host()}. It needs TLS. */
+    /**
+     * Requires the server's certificate to be issued for {@link #host()}. When a cluster redirects to another name, the
+     * certificate of that node must have that name. When it redirects to an IP address, the certificate must have that
+     * address, or the DNS name in {@link #host()}.
+     *
+     * <p>It needs TLS. Otherwise the method that receives this instance throws {@link IllegalArgumentException}.
+     *
+     * @since 0.2.0
+     */
     public Upstream checkingHostName() {
-        throw new UnsupportedOperationException();
+        return new Upstream(plain, tls, true);
     }
 
     private Upstream withTls(TlsFiles files) {
-        return new Upstream(new UpstreamSettings(host(), port(), settings.user(), settings.password(), files));
+        return new Upstream(plain, files, checksHostName);
     }
 
     /** Returns the host name or IP address. */
     public String host() {
-        return settings.host();
+        return plain.host();
     }
 
     /** Returns the port. */
     public int port() {
-        return settings.port();
+        return plain.port();
     }
 
     UpstreamSettings settings() {
-        return settings;
+        if (tls != null) {
+            return new UpstreamSettings(
+                    host(), port(), plain.user(), plain.password(), new UpstreamTls(tls, checksHostName));
+        } else if (checksHostName) {
+            throw new IllegalArgumentException(
+                    "checkingHostName() has no effect without TLS to " + this + ". Add tls(..), or remove it");
+        }
+        return plain;
     }
 
     /** Returns {@code host:port}, without the credentials. */
     @Override
     public String toString() {
-        return settings.toString();
+        return plain.toString();
     }
 }

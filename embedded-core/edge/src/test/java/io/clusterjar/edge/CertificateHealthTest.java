@@ -5,18 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.runtime.tls.CertificateAuthority;
 import io.clusterjar.runtime.tls.Credentials;
+import io.clusterjar.runtime.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the health of a machine whose certificates are outside their validity period. */
+/** Checks the health of a machine whose certificates are outside their validity period, or near its end. */
 class CertificateHealthTest {
     private static final Instant LONG_AGO = Instant.parse("2020-01-01T00:00:00Z");
     private static final String EXPIRY = " expired at 2022-03-11T00:00:00Z. ";
@@ -37,14 +38,9 @@ class CertificateHealthTest {
 
     private void issueAt(Instant time) throws IOException, GeneralSecurityException {
         Credentials own = authority.issue("shop", List.of("127.0.0.1"), time);
-        write(certificate, "CERTIFICATE", own.chain().get(0).getEncoded());
-        write(key, "PRIVATE KEY", own.key().getEncoded());
-        write(ca, "CERTIFICATE", authority.certificate().getEncoded());
-    }
-
-    private static void write(Path file, String label, byte[] bytes) throws IOException {
-        String body = Base64.getMimeEncoder().encodeToString(bytes);
-        Files.writeString(file, "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
+        Files.writeString(certificate, Pem.text(own.chain().get(0)));
+        Files.writeString(key, Pem.text(own.key()));
+        Files.writeString(ca, Pem.text(authority.certificate()));
     }
 
     private EdgeRedisBuilder builder() {
@@ -55,17 +51,32 @@ class CertificateHealthTest {
     void shouldNotBeReadyUntilTheNodeHasLoadedARenewedCertificate() throws Exception {
         issueAt(LONG_AGO);
         try (EdgeRedis edge = builder().tls(certificate, key, ca).start()) {
-            String reason = "the certificate " + certificate + EXPIRY + "Renew it, and restart the machine";
+            String reason = "the certificate " + certificate + EXPIRY + "Renew it";
             assertThat(edge.health()).hasToString("not ready: " + reason);
             assertThat(events.next(EdgeEvent.Type.HEALTH_CHANGED).message()).isEqualTo(reason);
 
             issueAt(Instant.now());
-            edge.machine().handle().clock().advance(Duration.ofSeconds(2));
-            assertThat(edge.health().isReady()).isFalse();
-
             edge.client().execute("CONFIG", "SET", "tls-cert-file", certificate.toString());
             assertThat(events.next(EdgeEvent.Type.HEALTH_CHANGED).message()).startsWith("resolved: ");
             assertThat(edge.health()).hasToString("ready");
+        }
+    }
+
+    @Test
+    void shouldWarnAndStayReadyWhenACertificateExpiresSoon() throws Exception {
+        Instant issued = Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofDays(790));
+        issueAt(issued);
+        String reason =
+                "the certificate " + certificate + " expires at " + issued.plus(Duration.ofDays(800)) + ". Renew it";
+        try (EmbeddedRedis central = EmbeddedRedis.builder().start();
+                EdgeRedis edge = builder()
+                        .tls(certificate, key, ca)
+                        .outbox(Upstream.at("127.0.0.1", central.port()).tls(certificate, key, ca), "events")
+                        .start()) {
+            events.next(EdgeEvent.Type.OUTBOX);
+            assertThat(edge.health().isReady()).isTrue();
+            assertThat(edge.health().reasons())
+                    .containsExactlyInAnyOrder(reason, "The outbox has a TLS problem: " + reason);
         }
     }
 

@@ -13,8 +13,9 @@ import io.clusterjar.runtime.os.Closeables;
 import io.clusterjar.runtime.os.SocketListener;
 import io.clusterjar.runtime.os.SocketStream;
 import io.clusterjar.runtime.os.UnixListener;
+import io.clusterjar.runtime.tls.ContextCache;
 import io.clusterjar.runtime.tls.LoadedCertificates;
-import io.clusterjar.runtime.tls.TlsContexts;
+import io.clusterjar.runtime.tls.RenewableContexts;
 import io.clusterjar.runtime.tls.TlsLayer;
 import io.clusterjar.runtime.virtualnet.ListenerRegistry;
 import io.clusterjar.runtime.virtualnet.VirtualStream;
@@ -151,7 +152,8 @@ final class HostNet implements Net {
     public void configureTls(TlsSettings settings) {
         if (loop.poller != null) {
             // A starting node may share cached contexts. A reconfiguration must read the files again.
-            TlsContexts contexts = tls == null ? runtime.tlsContexts(settings) : new TlsContexts(settings);
+            ContextCache cache = runtime.tlsContexts();
+            RenewableContexts contexts = tls == null ? cache.get(settings) : cache.load(settings);
             tls = new TlsLayer(contexts, (work, onDone) -> host.runInBackground(0, work, onDone));
         }
     }
@@ -176,9 +178,10 @@ final class HostNet implements Net {
     }
 
     private OpenListener openReal(Listener requested, StreamAcceptor plainAcceptor, boolean mayWait) {
-        StreamAcceptor secured =
-                requested.transport() == Transport.TLS ? stream -> tls().accept(stream, plainAcceptor) : plainAcceptor;
         boolean bus = requested.plane() == StreamPlane.BUS;
+        StreamAcceptor secured = requested.transport() == Transport.TLS
+                ? stream -> tls().accept(stream, bus, plainAcceptor)
+                : plainAcceptor;
         StreamAcceptor acceptor = !bus
                 ? secured
                 : stream -> {

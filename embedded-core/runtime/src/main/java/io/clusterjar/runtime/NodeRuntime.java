@@ -2,7 +2,6 @@ package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.port.time.Skippable;
@@ -11,7 +10,7 @@ import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.os.PortAllocator;
-import io.clusterjar.runtime.tls.TlsContexts;
+import io.clusterjar.runtime.tls.ContextCache;
 import io.clusterjar.runtime.virtualnet.ListenerRegistry;
 import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import io.clusterjar.runtime.virtualnet.VirtualNetwork;
@@ -57,8 +56,8 @@ public abstract class NodeRuntime implements AutoCloseable {
     /** Dead hosts that still have sockets. */
     private final List<NodeHost> lingeringHosts = new ArrayList<>();
 
-    /** The most recently loaded contexts. Nodes usually share their TLS settings. */
-    private volatile @Nullable TlsContexts tlsContexts;
+    /** Guarded by this. Created on demand, so that a runtime without TLS loads no TLS class. */
+    private @Nullable ContextCache tlsContexts;
 
     /** True if external nodes may join over the cluster bus. */
     private volatile boolean busOpen;
@@ -220,13 +219,12 @@ public abstract class NodeRuntime implements AutoCloseable {
         }
     }
 
-    TlsContexts tlsContexts(TlsSettings settings) {
-        TlsContexts last = tlsContexts;
-        if (last == null || !last.isCurrentFor(settings)) {
-            last = new TlsContexts(settings);
-            tlsContexts = last;
+    /** Returns the TLS contexts of the hosts. */
+    public final synchronized ContextCache tlsContexts() {
+        if (tlsContexts == null) {
+            tlsContexts = new ContextCache();
         }
-        return last;
+        return tlsContexts;
     }
 
     /** Returns the live hosts in creation order. */

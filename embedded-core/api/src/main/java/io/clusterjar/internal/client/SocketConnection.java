@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -56,8 +57,19 @@ public final class SocketConnection implements AutoCloseable {
         }
     }
 
-    /** The TLS settings. With {@code verifiesHost}, the server's certificate must name the host. */
-    public record Tls(SSLContext context, boolean verifiesHost) {}
+    /**
+     * The TLS settings. With {@code verifiesHost}, the server's certificate must name the host.
+     *
+     * @param serviceName a DNS name that the certificate may have instead if the host is an IP address, or null
+     */
+    public record Tls(
+            SSLContext context,
+            boolean verifiesHost,
+            @Nullable SNIHostName serviceName) {
+        public Tls(SSLContext context, boolean verifiesHost) {
+            this(context, verifiesHost, null);
+        }
+    }
 
     /** Decides when a reply is overdue. By default, that is after one silence of {@link Options#timeoutMs()}. */
     public interface Watchdog {
@@ -133,6 +145,9 @@ public final class SocketConnection implements AutoCloseable {
         if (tls.verifiesHost()) {
             SSLParameters parameters = secure.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            if (tls.serviceName() != null && host.matches("[0-9.]+|.*:.*")) {
+                parameters.setServerNames(List.of(tls.serviceName())); // the JDK checks this name, and then the host
+            }
             secure.setSSLParameters(parameters);
         }
         socket = secure;

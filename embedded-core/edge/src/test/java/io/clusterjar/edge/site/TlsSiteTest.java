@@ -1,19 +1,25 @@
 package io.clusterjar.edge.site;
 
+import static io.clusterjar.edge.TlsDirectory.handshake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.edge.EdgeClient;
 import io.clusterjar.edge.EdgeRedis;
-import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.edge.TlsDirectory;
+import io.clusterjar.runtime.tls.CertificateAuthority;
+import io.clusterjar.runtime.tls.Credentials;
 import io.clusterjar.testing.RespClient;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,22 +27,46 @@ import org.junit.jupiter.api.io.TempDir;
 /** Formation, the cluster bus, replication, the handover and the client's redirects, all over TLS. */
 @Tag("slow")
 class TlsSiteTest {
-    private final KeyRing keys = KeyRing.generate(List.of("127.0.0.1"));
+    private static final int BUS_OFFSET = 10_000;
 
-    @AfterEach
-    void deleteKeys() {
-        keys.delete();
+    private final CertificateAuthority authority = new CertificateAuthority("site");
+    private final SSLContext member = issue(authority).context(List.of(authority.certificate()));
+    private final Path directory;
+    private final TlsDirectory files;
+
+    TlsSiteTest(@TempDir Path directory) throws Exception {
+        this.directory = directory;
+        files = new TlsDirectory(directory.resolve("tls")).write(issue(authority), authority);
+    }
+
+    private static Credentials issue(CertificateAuthority issuer) {
+        return issuer.issue("till", List.of("127.0.0.1"));
     }
 
     @Test
-    void shouldServeEverySlotThroughRestartWhenLinksUseTls(@TempDir Path directory) throws Exception {
-        try (LoopbackSite site = new LoopbackSite(directory, machine -> machine.password("secret")
-                .tls(keys.serverFile(), keys.serverKeyFile(), keys.authorityFile()))) {
+    void shouldRequireACertificateOnTheBusWhenItIsOptionalForClients() throws Exception {
+        try (LoopbackSite site =
+                new LoopbackSite(directory, machine -> machine.tls(files.certificate(), files.key(), files.ca()))) {
+            site.machines.add(site.start(0));
+
+            assertThat(handshake(files.anonymousClient(), site.port(0))).isNotNull();
+            assertAcceptsOnlyMembers(site.port(0) + BUS_OFFSET);
+        }
+    }
+
+    @Test
+    void shouldServeEverySlotThroughRestartWhenLinksUseTls() throws Exception {
+        try (LoopbackSite site = new LoopbackSite(
+                directory, machine -> machine.password("secret").tls(files.path()))) {
             site.start();
             EdgeClient client = site.machines.get(0).client();
             assertThat(client.execute("CONFIG", "GET", "tls-cluster")).isEqualTo(List.of("tls-cluster", "yes"));
             assertThat(client.execute("CONFIG", "GET", "tls-replication")).isEqualTo(List.of("tls-replication", "yes"));
             assertPlaintextIsRefused(site.port(1));
+            assertAcceptsOnlyMembers(site.port(1));
+            assertAcceptsOnlyMembers(site.port(1) + BUS_OFFSET);
+            Credentials renewed = issue(authority);
+            files.write(renewed, authority);
 
             long count;
             try (Counters counters = new Counters(client)) {
@@ -46,6 +76,10 @@ class TlsSiteTest {
                 site.machines.set(1, site.start(1));
                 site.awaitPlacement();
                 count = counters.stop();
+            }
+            for (int port : List.of(site.port(0), site.port(0) + 1, site.port(2) + BUS_OFFSET)) {
+                Poll.until(port + " has the renewed certificate", () -> renewed.chain()
+                        .contains(handshake(member, port)));
             }
 
             EdgeRedis edge = site.machines.get(1);
@@ -58,6 +92,15 @@ class TlsSiteTest {
                     assertThat(machine.client().waitingForReplicas(1).incr(key)).isEqualTo(count);
                 }
             }
+        }
+    }
+
+    private void assertAcceptsOnlyMembers(int port) throws IOException {
+        assertThat(handshake(member, port)).isNotNull();
+        SSLContext otherSite = issue(new CertificateAuthority("site")).context(List.of(authority.certificate()));
+        for (SSLContext stranger : List.of(files.anonymousClient(), otherSite)) {
+            assertThatThrownBy(() -> handshake(stranger, port))
+                    .isInstanceOfAny(SSLException.class, SocketException.class);
         }
     }
 

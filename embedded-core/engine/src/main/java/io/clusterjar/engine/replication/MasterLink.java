@@ -297,7 +297,7 @@ final class MasterLink implements StreamHandler {
 
     @Override
     public void onClose(Stream closed, CloseCause cause) {
-        String reason = loading ? "" : MasterLinkLog.closed(state, cause);
+        String reason = loading ? "" : MasterLinkLog.closed(state, cause, closed.tlsFailure());
         if (loading || owner.hasPendingCommands()) {
             deferredCloseReason = reason; // apply what has arrived first, so that the next link can resync partially
         } else if (state != State.CLOSED) {

@@ -16,11 +16,11 @@ final class MasterLinkLog {
     }
 
     /** Returns the failure reason for a link that closed in {@code state}, or empty if it was in sync. */
-    static String closed(MasterLink.State state, CloseCause cause) {
+    static String closed(MasterLink.State state, CloseCause cause, String tlsFailure) {
         String reason =
                 switch (cause) {
                     case END_OF_STREAM -> "connection lost";
-                    case RESET -> "Connection reset by peer";
+                    case RESET -> tlsFailure.isEmpty() ? "Connection reset by peer" : "TLS failed: " + tlsFailure;
                     case REFUSED -> "Connection refused";
                     case TIMED_OUT -> "Connection timed out";
                 };

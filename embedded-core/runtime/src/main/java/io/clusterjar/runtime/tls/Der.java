@@ -22,6 +22,8 @@ final class Der {
     private static final int BIT_STRING = 0x03;
     private static final int UTF8_STRING = 0x0C;
     private static final int UTC_TIME = 0x17;
+    private static final int GENERALIZED_TIME = 0x18;
+    private static final int FIRST_GENERALIZED_YEAR = 2050;
     private static final int SET = 0x31;
     private static final int CONTEXT = 0x80;
     private static final int CONSTRUCTED = 0x20;
@@ -71,11 +73,17 @@ final class Der {
         return element(UTF8_STRING, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Encodes a UTCTime, which is valid until 2049. */
+    /** Encodes a UTCTime, or from 2050 a GeneralizedTime, as RFC 5280 requires. */
     static byte[] time(Instant time) {
         OffsetDateTime at = time.atOffset(ZoneOffset.UTC);
         int[] numbers = {
-            at.getYear() % 100, at.getMonthValue(), at.getDayOfMonth(), at.getHour(), at.getMinute(), at.getSecond()
+            at.getYear() / 100,
+            at.getYear() % 100,
+            at.getMonthValue(),
+            at.getDayOfMonth(),
+            at.getHour(),
+            at.getMinute(),
+            at.getSecond()
         };
         byte[] text = new byte[numbers.length * 2 + 1];
         for (int i = 0; i < numbers.length; i++) { // avoids the class loading cost of a formatter
@@ -83,7 +91,9 @@ final class Der {
             text[2 * i + 1] = (byte) ('0' + numbers[i] % 10);
         }
         text[text.length - 1] = 'Z';
-        return element(UTC_TIME, text);
+        return at.getYear() < FIRST_GENERALIZED_YEAR
+                ? element(UTC_TIME, Arrays.copyOfRange(text, 2, text.length))
+                : element(GENERALIZED_TIME, text);
     }
 
     static byte[] octets(byte[] bytes) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** A stream that forwards addressing and socket options to an underlying stream. */
 abstract class ForwardingStream implements Stream {
     private @Nullable Stream delegate;
+    private String tlsFailure = "";
 
     final void setDelegate(Stream stream) {
         delegate = stream;
@@ -76,5 +77,14 @@ abstract class ForwardingStream implements Stream {
     @Override
     public final Address translateBack(Address mapped) {
         return delegate().translateBack(mapped);
+    }
+
+    final void setTlsFailure(Exception cause) {
+        tlsFailure = String.valueOf(cause.getMessage());
+    }
+
+    @Override
+    public final String tlsFailure() {
+        return tlsFailure;
     }
 }

@@ -29,6 +29,7 @@ import javax.crypto.spec.PBEKeySpec;
 public final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----", Pattern.DOTALL);
+    private static final Pattern END = Pattern.compile("-----END [A-Z0-9 ]+-----");
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String KEY = "PRIVATE KEY";
     private static final String RSA = "1.2.840.113549.1.1.1";
@@ -42,12 +43,12 @@ public final class Pem {
 
     private record Block(String label, byte[] bytes) {}
 
-    static String text(X509Certificate certificate) throws GeneralSecurityException {
+    public static String text(X509Certificate certificate) throws GeneralSecurityException {
         return text(CERTIFICATE, certificate.getEncoded());
     }
 
     /** Encodes an unencrypted private key. */
-    static String text(Key key) {
+    public static String text(Key key) {
         return text(KEY, key.getEncoded());
     }
 
@@ -57,7 +58,7 @@ public final class Pem {
     }
 
     /** Reads all certificates of a file, which must contain at least one. */
-    static List<X509Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
+    public static List<X509Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> found = new ArrayList<>();
         for (Block block : blocks(file)) {
@@ -74,6 +75,13 @@ public final class Pem {
     /** Returns true if the file contains a certificate. A CA directory may also hold other files. */
     static boolean hasCertificate(Path file) throws IOException {
         return blocks(file).stream().anyMatch(block -> block.label.endsWith(CERTIFICATE));
+    }
+
+    /** Returns true if the last block of the file has no end. The other methods skip such a block. */
+    static boolean isTruncated(Path file) throws IOException {
+        String text = read(file);
+        int begin = text.lastIndexOf("-----BEGIN");
+        return begin >= 0 && !END.matcher(text).find(begin);
     }
 
     /** Reads the first private key of a file. */
@@ -134,10 +142,13 @@ public final class Pem {
         throw failure;
     }
 
+    /** PEM is ASCII, so dropping NUL bytes decodes the UTF-16 that PowerShell writes. */
+    private static String read(Path file) throws IOException {
+        return Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", "");
+    }
+
     private static List<Block> blocks(Path file) throws IOException {
-        // PEM is ASCII, so dropping NUL bytes decodes the UTF-16 that PowerShell writes.
-        Matcher matcher = BLOCK.matcher(
-                Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", ""));
+        Matcher matcher = BLOCK.matcher(read(file));
         List<Block> blocks = new ArrayList<>();
         while (matcher.find()) {
             try {

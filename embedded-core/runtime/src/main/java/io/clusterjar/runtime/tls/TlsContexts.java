@@ -6,13 +6,11 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -26,7 +24,6 @@ public final class TlsContexts {
     private static final List<String> KNOWN_PROTOCOLS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
 
     private final TlsSettings settings;
-    private final List<FileTime> modificationTimes;
     private final SSLContext serverContext;
     private final SSLContext clientContext;
     private final SSLParameters parameters;
@@ -58,7 +55,6 @@ public final class TlsContexts {
                     clientContext = load(client, false, trusted, certificates);
                 }
             }
-            modificationTimes = modificationTimes(settings);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -76,17 +72,6 @@ public final class TlsContexts {
      */
     public static SSLContext forClient(TlsSettings.Outgoing files) {
         return forClient(files, new LoadedCertificates());
-    }
-
-    /**
-     * Reads the certificates of outgoing connections.
-     *
-     * @throws IllegalArgumentException if a file is missing or invalid
-     */
-    public static LoadedCertificates certificatesOf(TlsSettings.Outgoing files) {
-        LoadedCertificates loaded = new LoadedCertificates();
-        forClient(files, loaded);
-        return loaded;
     }
 
     private static SSLContext forClient(TlsSettings.Outgoing files, LoadedCertificates loaded) {
@@ -113,31 +98,8 @@ public final class TlsContexts {
         return certificates;
     }
 
-    /** Returns true if the settings are equal and their files have not been modified since loading. */
-    public boolean isCurrentFor(TlsSettings requested) {
-        try {
-            return settings.equals(requested) && modificationTimes.equals(modificationTimes(requested));
-        } catch (IOException e) {
-            return false; // reloading reports the error
-        }
-    }
-
-    private static List<FileTime> modificationTimes(TlsSettings settings) throws IOException {
-        List<FileTime> times = new ArrayList<>();
-        List<String> files = Stream.of(
-                        settings.server().certificate(),
-                        settings.server().key(),
-                        settings.client().certificate(),
-                        settings.client().key(),
-                        settings.caFile(),
-                        settings.caDirectory())
-                .filter(file -> !file.isEmpty())
-                .toList();
-        for (String file : files) {
-            Path path = Path.of(file);
-            times.add(Files.exists(path) ? Files.getLastModifiedTime(path) : FileTime.fromMillis(0));
-        }
-        return times;
+    SSLContext clientContext() {
+        return clientContext;
     }
 
     private static void check(TlsSettings settings) {
@@ -215,14 +177,19 @@ public final class TlsContexts {
         return chosen.toArray(new String[0]);
     }
 
-    SSLEngine newServerEngine() {
+    /**
+     * Returns an engine for an accepted connection.
+     *
+     * @param isBus true for the cluster bus. It has no password, so an optional certificate is required there.
+     */
+    SSLEngine newServerEngine(boolean isBus) {
         SSLEngine engine = serverContext.createSSLEngine();
         engine.setUseClientMode(false);
         engine.setSSLParameters(parameters);
-        if (settings.clientAuth() == TlsSettings.ClientAuth.REQUIRED) {
-            engine.setNeedClientAuth(true);
-        } else if (settings.clientAuth() == TlsSettings.ClientAuth.OPTIONAL) {
+        if (settings.clientAuth() == TlsSettings.ClientAuth.OPTIONAL && !isBus) {
             engine.setWantClientAuth(true);
+        } else if (settings.clientAuth() != TlsSettings.ClientAuth.NONE) {
+            engine.setNeedClientAuth(true);
         }
         return engine;
     }
@@ -231,6 +198,12 @@ public final class TlsContexts {
         SSLEngine engine = clientContext.createSSLEngine(host, port);
         engine.setUseClientMode(true);
         engine.setSSLParameters(parameters);
+        TlsSettings.Outgoing separate = settings.separateOutgoing();
+        if (separate != null && separate.verifiesHost()) {
+            SSLParameters verifying = engine.getSSLParameters();
+            verifying.setEndpointIdentificationAlgorithm("HTTPS");
+            engine.setSSLParameters(verifying);
+        }
         return engine;
     }
 }

@@ -8,12 +8,12 @@ import java.util.function.Function;
 
 /** Wraps a node's streams in TLS. Confined to the node's loop. */
 public final class TlsLayer {
-    private final TlsContexts contexts;
+    private final RenewableContexts contexts;
     private final TlsBuffers buffers = new TlsBuffers();
     private final BackgroundExecutor executor;
 
     /** Creates a layer that runs handshake computations on {@code executor}. */
-    public TlsLayer(TlsContexts contexts, BackgroundExecutor executor) {
+    public TlsLayer(RenewableContexts contexts, BackgroundExecutor executor) {
         this.contexts = contexts;
         this.executor = executor;
     }
@@ -23,8 +23,8 @@ public final class TlsLayer {
     }
 
     /** Wraps an accepted stream, and returns the handler for the underlying stream. */
-    public StreamHandler accept(Stream stream, Net.StreamAcceptor acceptor) {
-        TlsStream secured = new TlsStream(contexts.newServerEngine(), buffers, executor);
+    public StreamHandler accept(Stream stream, boolean isBus, Net.StreamAcceptor acceptor) {
+        TlsStream secured = new TlsStream(contexts.current().newServerEngine(isBus), buffers, executor);
         secured.setDelegate(stream);
         secured.setHandler(acceptor.onAccept(secured));
         return secured;
@@ -36,7 +36,7 @@ public final class TlsLayer {
      * @param connector opens the underlying stream with the given handler
      */
     public Stream connect(Address to, StreamHandler handler, Function<StreamHandler, Stream> connector) {
-        TlsStream secured = new TlsStream(contexts.newClientEngine(to.host(), to.port()), buffers, executor);
+        TlsStream secured = new TlsStream(contexts.current().newClientEngine(to.host(), to.port()), buffers, executor);
         secured.setHandler(handler);
         secured.setDelegate(connector.apply(secured));
         return secured;

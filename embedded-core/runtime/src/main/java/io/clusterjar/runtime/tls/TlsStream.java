@@ -266,6 +266,7 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
     /** Closes the stream after a handshake or protocol error. */
     private void fail(SSLException cause) {
         if (open) {
+            setTlsFailure(cause);
             closeWithAlert(cause);
             handler().onClose(this, CloseCause.RESET);
         }

@@ -67,7 +67,7 @@ class TlsStreamTest {
                 false,
                 new TlsSettings.SessionCache(0, 300),
                 null);
-        return new TlsLayer(new TlsContexts(settings), this::runInBackground);
+        return new TlsLayer(new RenewableContexts(settings), this::runInBackground);
     }
 
     private void runInBackground(Runnable work, Consumer<@Nullable Throwable> whenDone) {
@@ -144,7 +144,7 @@ class TlsStreamTest {
         Random random = new Random(seed);
         TlsLayer layer = layer(protocol, TlsSettings.ClientAuth.REQUIRED);
         Stream[] accepted = new Stream[1];
-        StreamHandler toServer = layer.accept(server, stream -> {
+        StreamHandler toServer = layer.accept(server, false, stream -> {
             accepted[0] = stream;
             return server;
         });
@@ -191,7 +191,7 @@ class TlsStreamTest {
     @Test
     void shouldDeliverDataBeforeCloseWhileADelegatedTaskRuns() {
         TlsLayer layer = layer("TLSv1.3", TlsSettings.ClientAuth.REQUIRED);
-        StreamHandler toServer = layer.accept(server, stream -> server);
+        StreamHandler toServer = layer.accept(server, false, stream -> server);
         StreamHandler[] toClient = new StreamHandler[1];
         Stream connected = layer.connect(ADDRESS, client, handler -> {
             toClient[0] = handler;
@@ -227,7 +227,7 @@ class TlsStreamTest {
     void shouldReplyToDataThatArrivesWithCloseNotify() {
         TlsLayer layer = layer("TLSv1.3", TlsSettings.ClientAuth.REQUIRED);
         Stream[] accepted = new Stream[1];
-        StreamHandler toServer = layer.accept(server, stream -> {
+        StreamHandler toServer = layer.accept(server, false, stream -> {
             accepted[0] = stream;
             return server;
         });
@@ -262,7 +262,7 @@ class TlsStreamTest {
         TlsStream connected = new TlsStream(engine, new TlsBuffers(), this::runInBackground);
         connected.setDelegate(client);
         connected.setHandler(client);
-        StreamHandler toServer = layer("TLSv1.3", TlsSettings.ClientAuth.NONE).accept(server, stream -> server);
+        StreamHandler toServer = layer("TLSv1.3", TlsSettings.ClientAuth.NONE).accept(server, false, stream -> server);
 
         connected.onOpen(client);
         transfer(new Random(1), connected, toServer);
@@ -303,7 +303,7 @@ class TlsStreamTest {
         TlsStream connected = new TlsStream(engine, new TlsBuffers(), this::runInBackground);
         connected.setDelegate(client);
         connected.setHandler(client);
-        StreamHandler toServer = layer("TLSv1.3", TlsSettings.ClientAuth.NONE).accept(server, stream -> server);
+        StreamHandler toServer = layer("TLSv1.3", TlsSettings.ClientAuth.NONE).accept(server, false, stream -> server);
         connected.onOpen(client);
         transfer(new Random(1), connected, toServer);
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
@@ -329,7 +329,7 @@ class TlsStreamTest {
     @ValueSource(ints = {0, 30, 600, 900})
     void shouldResetWhenTheHandshakeIsCorrupted(int at) {
         TlsLayer layer = layer("TLSv1.3", TlsSettings.ClientAuth.REQUIRED);
-        StreamHandler toServer = layer.accept(server, stream -> server);
+        StreamHandler toServer = layer.accept(server, false, stream -> server);
         StreamHandler[] toClient = new StreamHandler[1];
         layer.connect(ADDRESS, client, handler -> {
             toClient[0] = handler;

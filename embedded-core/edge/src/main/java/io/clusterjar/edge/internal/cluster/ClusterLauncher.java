@@ -5,6 +5,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.internal.machine.CertificateRenewal;
 import io.clusterjar.edge.internal.machine.DataDirectory;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
@@ -36,7 +37,7 @@ public final class ClusterLauncher {
             requireOwnPort(settings, resolved, cluster);
             announceBoundAddress(resolved);
         });
-        return Machine.owning(settings, builder.start());
+        return CertificateRenewal.addTo(Machine.owning(settings, builder.start()));
     }
 
     /** Returns the builder of a deployment in memory that has the nodes of all machines. */

@@ -40,7 +40,7 @@ public final class MachineLauncher {
         DeploymentSpec spec = builder.spec();
         beforeStart.accept(production.config());
         DataDirectory.prepare(settings, production.config());
-        return Machine.owning(settings, spec.start());
+        return CertificateRenewal.addTo(Machine.owning(settings, spec.start()));
     }
 
     /** Applies the settings and the production defaults. No system property affects the result. */

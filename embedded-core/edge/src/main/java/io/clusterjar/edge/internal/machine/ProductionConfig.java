@@ -9,6 +9,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -43,6 +44,7 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         checkBind(resolved);
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
             configurePeers(config);
+            warnOfOpenBus(config);
         } else {
             configureUpstream(resolved, unused);
         }
@@ -51,11 +53,29 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
                 unused.add(name + " (" + reason + ")");
             }
         });
-        if (!unused.isEmpty() && completed == null) {
-            System.getLogger("io.clusterjar.edge")
-                    .log(Level.WARNING, settings.name() + ": not applied:\n  " + String.join("\n  ", unused));
+        if (!unused.isEmpty()) {
+            warnOnce("not applied:\n  " + String.join("\n  ", unused));
         }
         completed = config;
+    }
+
+    /** The builder can resolve the configuration several times. */
+    private void warnOnce(String message) {
+        if (completed == null) {
+            System.getLogger("io.clusterjar.edge").log(Level.WARNING, settings.name() + ": " + message);
+        }
+    }
+
+    private void warnOfOpenBus(ServerConfig config) {
+        String bind = config.text(ConfigKey.BIND);
+        boolean usesTls = config.flag(ConfigKey.TLS_CLUSTER);
+        if ((!usesTls || config.text(ConfigKey.TLS_AUTH_CLIENTS).equals("no")) && isExposed(bind)) {
+            warnOnce("the cluster bus on bind=" + bind + " accepts any peer, and a password does not protect it. "
+                    + (usesTls
+                            ? "Remove tls-auth-clients no"
+                            : "Run `clusterjar edge certificates`, and use --tls-directory or tls(directory)")
+                    + ", or let only the site's machines reach the bus ports (client port + 10000)");
+        }
     }
 
     /** A test deployment would generate certificates that no client trusts. */
@@ -70,17 +90,15 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
     private static void checkBind(NodeSettings.Resolved resolved) {
         ServerConfig config = resolved.config();
         String bind = config.text(ConfigKey.BIND);
-        boolean isExposed = false;
         boolean hasRequired = false;
         for (String entry : bind.split(" ")) {
             boolean isOptional = entry.startsWith("-");
             hasRequired |= !isOptional && !entry.isEmpty();
-            isExposed |= !entry.isEmpty() && !isLoopback(isOptional ? entry.substring(1) : entry);
         }
         if (!hasRequired) {
             throw new IllegalArgumentException("bind=" + bind + " needs an address that is not optional");
         }
-        if (!isExposed || resolved.openUsers().isEmpty()) {
+        if (resolved.openUsers().isEmpty() || !isExposed(bind)) {
             return;
         }
         if (config.number(ConfigKey.PORT) != 0
@@ -92,6 +110,11 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         if (!resolved.sets(ConfigKey.PROTECTED_MODE)) { // it would reject the clients despite their certificates
             config.set(ConfigKey.PROTECTED_MODE, false);
         }
+    }
+
+    private static boolean isExposed(String bind) {
+        return Arrays.stream(bind.split(" ", -1))
+                .anyMatch(entry -> !entry.isEmpty() && !isLoopback(entry.startsWith("-") ? entry.substring(1) : entry));
     }
 
     private static boolean isLoopback(String host) {

@@ -4,18 +4,18 @@ import io.clusterjar.internal.client.SocketConnection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The address and credentials of a server outside the site. Immutable. */
+/** The address and credentials of a server outside the site. Thread-safe. */
 public record UpstreamSettings(
         String host,
         int port,
         @Nullable String user,
         @Nullable String password,
-        @Nullable TlsFiles tls) {
+        @Nullable UpstreamTls tls) {
 
     /**
      * Returns the options of a connection. Each call reads the TLS files, so it sees renewed certificates.
      *
-     * @throws IllegalArgumentException if a TLS file is missing or invalid
+     * @throws IllegalArgumentException if a TLS file is missing or invalid, and no earlier call has loaded them
      */
     public SocketConnection.Options options(int timeoutMs, int maxReplyBytes) {
         List<String> credentials =
@@ -24,7 +24,7 @@ public record UpstreamSettings(
                 timeoutMs,
                 maxReplyBytes,
                 new SocketConnection.Login(credentials, true),
-                tls == null ? null : tls.forClient());
+                tls == null ? null : tls.forClientOf(host));
     }
 
     /** Returns {@code host:port}, without the credentials. */

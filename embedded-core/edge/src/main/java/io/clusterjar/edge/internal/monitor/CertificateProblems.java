@@ -2,9 +2,10 @@ package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.runtime.tls.LoadedCertificates;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Derives health problems from certificates outside their validity period. */
+/** Derives health problems from certificates that are invalid, expire soon, or could not be replaced. */
 public final class CertificateProblems {
     private CertificateProblems() {}
 
@@ -14,17 +15,30 @@ public final class CertificateProblems {
      * @param acceptsTls true if clients connect with TLS, so that an invalid server certificate locks them out
      */
     static List<Problem> ofNode(LoadedCertificates certificates, boolean acceptsTls, Instant now) {
-        return certificates.invalidAt(now).stream()
-                .map(invalid -> new Problem(
-                        invalid.isServer() && acceptsTls ? Impact.NOT_READY : Impact.DEGRADED,
-                        describe(invalid, "Renew it, and restart the machine")))
-                .toList();
+        List<Problem> problems = new ArrayList<>();
+        for (LoadedCertificates.Invalid invalid : certificates.invalidAt(now)) {
+            Impact impact = invalid.isServer() && acceptsTls ? Impact.NOT_READY : Impact.DEGRADED;
+            problems.add(new Problem(impact, describe(invalid)));
+        }
+        warnings(certificates, now).forEach(text -> problems.add(new Problem(Impact.DEGRADED, text)));
+        return problems;
     }
 
-    /** Describes a certificate, with {@code renewal} as the advice if it has expired. */
-    public static String describe(LoadedCertificates.Invalid invalid, String renewal) {
-        return invalid.expired()
-                ? invalid.name() + " expired at " + invalid.limit() + ". " + renewal
-                : invalid.name() + " is not valid before " + invalid.limit() + ". Check the system clock";
+    /** Describes an invalid certificate, with the remedy. */
+    public static String describe(LoadedCertificates.Invalid invalid) {
+        return invalid + (invalid.expired() ? ". Renew it" : ". Check the system clock");
+    }
+
+    /** Describes the problems that do not prevent connections yet. The texts stay the same while time passes. */
+    public static List<String> warnings(LoadedCertificates certificates, Instant now) {
+        List<String> texts = new ArrayList<>();
+        for (LoadedCertificates.Expiring expiring : certificates.expiringAt(now)) {
+            texts.add(expiring.name() + " expires at " + expiring.end() + ". Renew it");
+        }
+        String failure = certificates.renewalFailure();
+        if (failure != null) {
+            texts.add("the changed certificate files are unusable, so the previous ones stay in use: " + failure);
+        }
+        return texts;
     }
 }

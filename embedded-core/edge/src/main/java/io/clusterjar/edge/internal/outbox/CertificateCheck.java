@@ -1,58 +1,57 @@
 package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.edge.EdgeEvent;
-import io.clusterjar.edge.internal.machine.TlsFiles;
+import io.clusterjar.edge.internal.machine.UpstreamTls;
 import io.clusterjar.edge.internal.monitor.CertificateProblems;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.runtime.tls.LoadedCertificates;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports invalid certificates for the central server, even while the outbox is empty. It reads the files each time, as
- * a new connection does. Used by the forwarder's thread.
+ * Reports problems of the certificates for the central server, even while the outbox is empty. It loads renewed files,
+ * as a new connection does. Used by the forwarder's thread.
  */
 final class CertificateCheck {
     static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final String CONDITION = "outbox-certificates";
 
-    private final @Nullable TlsFiles files;
+    private final @Nullable UpstreamTls tls;
     private final Monitor monitor;
     private long dueNs;
     private String reported = "";
 
-    CertificateCheck(@Nullable TlsFiles files, Monitor monitor, long nowNs) {
-        this.files = files;
+    CertificateCheck(@Nullable UpstreamTls tls, Monitor monitor, long nowNs) {
+        this.tls = tls;
         this.monitor = monitor;
         dueNs = nowNs;
     }
 
     void runIfDue(long nowNs) {
-        if (files == null || nowNs - dueNs < 0) {
+        if (tls == null || nowNs - dueNs < 0) {
             return;
         }
-        String problem = describe(files);
+        String problem = describe(tls.renewed().certificates(), Instant.now());
         if (problem.isEmpty()) {
             monitor.clearCondition(CONDITION);
         } else if (!problem.equals(reported)) {
-            String message = "The outbox cannot use TLS: " + problem;
-            monitor.setCondition(CONDITION, Impact.DEGRADED, message);
-            monitor.warn(EdgeEvent.Type.OUTBOX, null, message);
+            monitor.setCondition(CONDITION, Impact.DEGRADED, problem);
+            monitor.warn(EdgeEvent.Type.OUTBOX, null, problem);
         }
         reported = problem;
         dueNs = nowNs + INTERVAL_NS;
     }
 
-    private static String describe(TlsFiles files) {
-        try {
-            return files.certificates().invalidAt(Instant.now()).stream()
-                    .map(invalid -> CertificateProblems.describe(invalid, "Renew it"))
-                    .collect(Collectors.joining("; "));
-        } catch (IllegalArgumentException unreadable) {
-            return String.valueOf(unreadable.getMessage());
-        }
+    private static String describe(LoadedCertificates certificates, Instant now) {
+        List<String> texts = new ArrayList<>();
+        certificates.invalidAt(now).forEach(invalid -> texts.add(CertificateProblems.describe(invalid)));
+        String prefix = texts.isEmpty() ? "The outbox has a TLS problem: " : "The outbox cannot use TLS: ";
+        texts.addAll(CertificateProblems.warnings(certificates, now));
+        return texts.isEmpty() ? "" : prefix + String.join("; ", texts);
     }
 }

@@ -42,6 +42,11 @@ public interface Stream {
         return -1;
     }
 
+    /** Returns the TLS error that has ended the stream, or an empty string. */
+    default String tlsFailure() {
+        return "";
+    }
+
     /** Sends the queued data, then closes. The handler receives no further callbacks. */
     void close();
 

@@ -31,6 +31,13 @@ public record TlsSettings(
         boolean preferServerCiphers,
         SessionCache sessions,
         @Nullable Outgoing separateOutgoing) {
+    /** Returns the settings of a client, which accepts no connections. */
+    public static TlsSettings ofClient(Outgoing files) {
+        KeyFiles none = new KeyFiles("", "", "");
+        return new TlsSettings(
+                none, none, true, "", "", ClientAuth.NONE, "", "", "", false, new SessionCache(1, 0), files);
+    }
+
     /** The values of {@code tls-auth-clients}. The ordinals match the configuration values. */
     public enum ClientAuth {
         /** No client certificate is requested. */
@@ -61,8 +68,14 @@ public record TlsSettings(
      * setting: it trusts the same CAs in both directions, and always needs a server certificate.
      *
      * @param client the certificate to present; its paths are empty for none
+     * @param verifiesHost true if the server's certificate must name the host that is connected to
      */
-    public record Outgoing(KeyFiles client, String caFile, String caDirectory) {}
+    public record Outgoing(KeyFiles client, String caFile, String caDirectory, boolean verifiesHost) {
+        /** Creates settings that verify only the server's chain, as Redis does. */
+        public Outgoing(KeyFiles client, String caFile, String caDirectory) {
+            this(client, caFile, caDirectory, false);
+        }
+    }
 
     /**
      * The TLS session cache settings.
