@@ -6,12 +6,15 @@ module io.clusterjar.edge {
     requires io.clusterjar.engine;
     requires io.clusterjar.runtime;
     requires java.management;
+    requires static java.logging;
     requires static micrometer.core;
 
     exports io.clusterjar.edge;
     exports io.clusterjar.edge.internal.options to
             io.clusterjar.cli,
             io.clusterjar.spring;
+    exports io.clusterjar.edge.internal.remote to
+            io.clusterjar.cli;
     exports io.clusterjar.edge.internal.machine to
             io.clusterjar.samples;
     exports io.clusterjar.edge.internal.monitor to

@@ -8,7 +8,6 @@ import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Outbox;
 import io.clusterjar.edge.internal.options.EdgeDescription;
-import io.clusterjar.edge.internal.options.EdgeHandles;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -46,11 +45,10 @@ class EdgeAutoConfiguration {
             Environment environment, EdgeEventRelay events, ObjectProvider<EdgeRedisCustomizer> customizers) {
         EdgeProperties.rejectTestProperties(environment);
         EdgeDescription description = EdgeBinder.bind(environment);
-        EdgeRedisBuilder builder = description.builder().listener(events::accept);
+        // The context closes the machine, after the application's graceful shutdown.
+        EdgeRedisBuilder builder = description.builder().shutdownHook(false).listener(events::accept);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        EdgeRedis edge = description.start(builder);
-        EdgeHandles.removeShutdownHook(edge); // The context closes it, after the application's graceful shutdown.
-        return edge;
+        return description.start(builder);
     }
 
     @Bean(destroyMethod = "")

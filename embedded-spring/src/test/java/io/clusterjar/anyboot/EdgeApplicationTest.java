@@ -8,7 +8,6 @@ import io.clusterjar.edge.EdgeClient;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.Outbox;
-import io.clusterjar.edge.internal.options.EdgeHandles;
 import io.clusterjar.spring.EdgeRedisCustomizer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -134,10 +133,9 @@ class EdgeApplicationTest {
                                 () -> () -> edge[0].client().set("last", "words")))
                 .run();
         edge[0] = context.getBean(EdgeRedis.class);
-        boolean closesAtOnceOnSigterm = EdgeHandles.removeShutdownHook(edge[0]);
+        assertThat(edge[0]).extracting("machine.shutdownHook").isNull();
         context.close();
 
-        assertThat(closesAtOnceOnSigterm).isFalse();
         try (EdgeRedis reopened = EdgeRedis.builder(directory).start()) {
             assertThat(reopened.client().get("last")).isEqualTo("words");
         }

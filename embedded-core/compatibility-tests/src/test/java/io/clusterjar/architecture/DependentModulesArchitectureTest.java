@@ -59,6 +59,7 @@ class DependentModulesArchitectureTest {
                     ".control",
                     ".edge",
                     ".edge.internal.options",
+                    ".edge.internal.remote",
                     ".engine.port.time",
                     ".frameworks",
                     ".internal.fault.spec",

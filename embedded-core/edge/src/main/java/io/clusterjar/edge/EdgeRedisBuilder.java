@@ -53,6 +53,7 @@ public final class EdgeRedisBuilder {
     private final List<Path> configFiles = new ArrayList<>();
     private final List<Consumer<EdgeEvent>> listeners = new ArrayList<>();
     private final OutboxOptions outbox = new OutboxOptions();
+    private final OperatorOptions operator = new OperatorOptions();
     private String name = "edge";
     private Storage storage;
     private @Nullable String bind;
@@ -262,6 +263,29 @@ public final class EdgeRedisBuilder {
     }
 
     /**
+     * Serves {@code /live}, {@code /ready} and Prometheus' {@code /metrics} over HTTP, without TLS or a login. The port
+     * is read-only. It opens before the data is loaded, and is independent of {@link #bind}. By default there is none.
+     *
+     * @param host the address to listen on, such as {@code 127.0.0.1}, or {@code 0.0.0.0} for all
+     * @since 0.2.0
+     */
+    public EdgeRedisBuilder http(String host, int port) {
+        operator.http(host, port);
+        return this;
+    }
+
+    /**
+     * Sets whether a shutdown hook closes the machine when the JVM exits. The default is true. Turn it off to finish
+     * open requests first, and then call {@link EdgeRedis#close()}. An exit without that call is like a crash.
+     *
+     * @since 0.2.0
+     */
+    public EdgeRedisBuilder shutdownHook(boolean enabled) {
+        operator.shutdownHook(enabled);
+        return this;
+    }
+
+    /**
      * Adds an {@link Outbox} that delivers to a stream on a central server.
      *
      * @param central a master, or any node of a cluster
@@ -404,10 +428,12 @@ public final class EdgeRedisBuilder {
     public EdgeRedis start() {
         OutboxSettings outboxSettings = outboxSettings();
         ClusterSettings cluster = clusterSettings();
-        EdgeRedis edge = cluster == null
-                ? new EdgeRedis(startStandalone(), outboxSettings)
-                : new EdgeRedis(ClusterLauncher.start(settings(), cluster), outboxSettings).join(cluster, false);
-        return backups == null ? edge : edge.schedule(backups);
+        return operator.start(name, cluster, () -> {
+            Machine machine = cluster == null ? startStandalone() : ClusterLauncher.start(settings(), cluster);
+            EdgeRedis started = new EdgeRedis(operator.hook(machine), outboxSettings);
+            EdgeRedis edge = cluster == null ? started : started.join(cluster, false);
+            return backups == null ? edge : edge.schedule(backups);
+        });
     }
 
     @Nullable

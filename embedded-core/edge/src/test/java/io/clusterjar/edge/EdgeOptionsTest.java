@@ -17,6 +17,7 @@ import java.lang.reflect.Method;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The table that Spring properties and command-line flags bind to. In a line of settings, {@code ~x} is a file. */
 class EdgeOptionsTest {
-    /** The methods whose arguments are not text, and those that are not options. */
-    private static final Set<String> UNBOUND = Set.of("listener", "start");
+    /** The methods whose arguments are not text, those that are not options, and one that the front ends decide. */
+    private static final Set<String> UNBOUND = Set.of("listener", "start", "shutdownHook");
 
     @TempDir
     Path directory;
@@ -57,6 +58,7 @@ class EdgeOptionsTest {
         examples.put("name=shop", it -> it.name("shop"));
         examples.put("bind=127.0.0.1,::1", it -> it.bind("127.0.0.1", "::1"));
         examples.put("port=7000", it -> it.port(7000));
+        examples.put("http=[::1]:9121", it -> it.http("::1", 9121));
         examples.put("version=valkey-9.1", it -> it.version(ServerVersion.VALKEY_9_1));
         examples.put("modules=search,JSON", it -> it.modules(RedisModule.JSON, RedisModule.SEARCH));
         examples.put("config=hz=20;maxmemory=1gb", it -> it.config("hz", "20").config("maxmemory", "1gb"));
@@ -64,10 +66,14 @@ class EdgeOptionsTest {
         examples.put("password=p,q", it -> it.password("p,q"));
         examples.put("password-file=~a", it -> it.password("in-a"));
         examples.put("acl-file=~a", it -> it.aclFile(a));
+        examples.put("tls-directory=~.", it -> it.tls(file(".")));
         examples.put("tls-cert=~a tls-key=~b tls-ca=~c", it -> it.tls(a, b, c));
         examples.put("chronicle-entries=5000000000 chronicle-average-bytes=7", it -> it.chronicle(5_000_000_000L, 7));
         examples.put("restore-from=~gone", it -> it.restoreFrom(file("gone")));
         examples.put("restore-replacing=~a", it -> it.restoreReplacing(a));
+        examples.put(
+                "backup-directory=~new backup-interval=6h backup-keep=4",
+                it -> it.backups(file("new"), Duration.ofHours(6), 4));
         examples.put("peers=a:1,b:1;c:1", it -> it.peers("a:1", "b:1", "c:1"));
         examples.put(
                 "peers=all:1 machines=5 replicas=2 min-replicas-to-write=1",
@@ -92,6 +98,8 @@ class EdgeOptionsTest {
         return Map.of(
                 "X=[::1]:7000", Upstream.at("::1", 7000),
                 "X=central:6379 X-password=p X-tls-ca=~a", central.password("p").tls(file("a")),
+                "X=central:6379 X-tls-ca=~a X-tls-check-host=true",
+                        central.tls(file("a")).checkingHostName(),
                 "X=central:6379 X-user=u X-password-file=~b", central.user("u", "in-b"),
                 "X=central:6379 X-tls-cert=~a X-tls-key=~b X-tls-ca=~c", central.tls(file("a"), file("b"), file("c")));
     }
@@ -137,6 +145,13 @@ class EdgeOptionsTest {
             port=x                                       | --port=x is not a whole number
             port=4294967297                              | --port=4294967297 is out of range
             port=70000                                   | --port=70000 is not within 1 to 65535
+            http=9121                                    | --http=9121 must have the form HOST:PORT
+            http=127.0.0.1:70000                         | --http: port=70000 is not within
+            tls-directory=                               | --tls-directory is empty
+            tls-directory=~. tls-cert=~a                 | --tls-directory and --tls-cert exclude each other
+            backup-directory=~a backup-keep=2            | --backup-directory requires --backup-interval
+            backup-keep=2                                | --backup-keep requires --backup-directory
+            replica-of=c:1 replica-of-tls-check-host=true | --replica-of-tls-check-host requires --replica-of-tls-ca
             version=redis-1                              | --server-version=
             config=hz                                    | --config="hz" must have the form "name=value"
             acl-file=missing.acl                         | --acl-file=missing.acl does not exist
@@ -176,7 +191,7 @@ class EdgeOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             config=replicaof=central | use --replica-of
-            config=tls-port=7000     | use --port, and --tls-cert for TLS
+            config=tls-port=7000     | use --port, and --tls-directory for TLS
             peers=127.0.0.1:7000 replicas=0 min-replicas-to-write=1 | --min-replicas-to-write=1 exceeds --replicas=0
             config=dir=data          | pass the directory to --directory
             bind=-127.0.0.1          | --bind=-127.0.0.1 needs an address that is not optional
@@ -187,6 +202,39 @@ class EdgeOptionsTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> description.start(description.builder()).close())
                 .withMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            peers=            | --peers is empty, so this machine is a master on its own
+            replica-of=       | --replica-of is empty, so this machine is a master on its own
+            outbox=           | --outbox is empty, so this machine has no outbox
+            backup-directory= | --backup-directory is empty, so this machine takes no backups
+            """)
+    void shouldWarnWhenAnEmptyValueChangesWhatTheMachineDoes(String settings, String warning) {
+        EdgeDescription description = describe(settings);
+
+        description.start(description.builder()).close();
+
+        assertThat(CapturedLog.lines()).anyMatch(line -> line.startsWith("WARNING " + warning));
+    }
+
+    @Test
+    void shouldRefuseEmptyPeersWhenTheDirectoryBelongsToASite() throws IOException {
+        int port = FreePeers.next(List.of()).port();
+        EdgeDescription site = describe("replica-of= replicas=0 port=" + port + " peers=127.0.0.1:" + port);
+        site.start(site.builder()).close();
+        assertThat(CapturedLog.lines()).noneMatch(line -> line.contains("is empty"));
+        EdgeDescription alone = describe("peers=");
+
+        for (String record : List.of(Files.readString(file("deployment.conf")), "", "\0\0\0")) {
+            Files.writeString(file("deployment.conf"), record);
+            for (int attempt = 0; attempt < 2; attempt++) { // the first one sets a damaged record aside
+                assertThatIllegalArgumentException()
+                        .isThrownBy(() -> alone.start(alone.builder()).close())
+                        .withMessageContaining("contains a machine of a cluster. Set --peers");
+            }
+        }
     }
 
     @Test

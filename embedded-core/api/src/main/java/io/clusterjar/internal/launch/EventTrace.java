@@ -5,6 +5,7 @@ import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.persistence.rdb.VersionAdvice;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.NodeLog;
+import io.clusterjar.engine.util.SafeText;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
@@ -108,7 +109,7 @@ final class EventTrace implements InstanceTrace {
 
     private void log(Level level, String text) {
         if (LOG.isLoggable(level)) {
-            LOG.log(level, node + ": " + (launcher.isProduction() ? VersionAdvice.forEdge(text) : text));
+            LOG.log(level, node + ": " + (launcher.isProduction() ? SafeText.line(VersionAdvice.forEdge(text)) : text));
         }
     }
 

@@ -46,6 +46,8 @@ public final class EdgeCommand implements Callable<Integer> {
         this.context = context;
         spec = CommandSpec.forAnnotatedObject(this);
         EdgeFlags.addTo(spec, EdgeOptions.ALL);
+        EdgeStatusCommand.addTo(spec, context);
+        AddEventCommand.addTo(spec, context);
         MachineCommand.addTo(spec, context);
         CertificatesCommand.addTo(spec, context);
     }
@@ -60,7 +62,9 @@ public final class EdgeCommand implements Callable<Integer> {
         // A filter prints the log, because java.util.logging removes all handlers when the JVM begins to exit.
         Logger logger = Logger.getLogger("io.clusterjar.edge");
         Filter filter = logger.getFilter();
+        boolean usedParentHandlers = logger.getUseParentHandlers();
         logger.setFilter(this::log);
+        logger.setUseParentHandlers(false); // otherwise the machine would repeat its last events on standard error
         try (ShutdownGuard guard = ShutdownGuard.install(context.stop());
                 EdgeRedis edge = start()) {
             print("Local clients connect to "
@@ -70,6 +74,7 @@ public final class EdgeCommand implements Callable<Integer> {
             throw new CommandException(String.valueOf(e.getMessage()), e);
         } finally {
             logger.setFilter(filter);
+            logger.setUseParentHandlers(usedParentHandlers);
         }
         return ExitCode.OK;
     }

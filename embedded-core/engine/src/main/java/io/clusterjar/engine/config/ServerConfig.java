@@ -65,6 +65,7 @@ public final class ServerConfig {
     private boolean lenient;
 
     private boolean protectsData;
+    private @Nullable MachineLink machineLink;
     private boolean continuesAfterDamage;
     private int siteCopies;
     private @Nullable QueueLimits outboxLimits;
@@ -95,6 +96,7 @@ public final class ServerConfig {
         injectedBug = other.injectedBug;
         lenient = other.lenient;
         protectsData = other.protectsData;
+        machineLink = other.machineLink;
         continuesAfterDamage = other.continuesAfterDamage;
         siteCopies = other.siteCopies;
         outboxLimits = other.outboxLimits;
@@ -177,6 +179,7 @@ public final class ServerConfig {
         converted.latin1Values = latin1Values;
         converted.injectedBug = injectedBug;
         converted.protectsData = protectsData;
+        converted.machineLink = machineLink;
         converted.continuesAfterDamage = continuesAfterDamage;
         converted.siteCopies = siteCopies;
         converted.outboxLimits = outboxLimits;
@@ -262,6 +265,15 @@ public final class ServerConfig {
 
     public @Nullable QueueLimits outboxLimits() {
         return outboxLimits;
+    }
+
+    /** Lets an edge node pass requests to its machine. */
+    public void machineLink(MachineLink link) {
+        machineLink = link;
+    }
+
+    public @Nullable MachineLink machineLink() {
+        return machineLink;
     }
 
     /** Injects a bug. For this project's tests only. */

@@ -8,6 +8,7 @@ import io.clusterjar.engine.cluster.ClusterTrace;
 import io.clusterjar.engine.cluster.KeyMigrator;
 import io.clusterjar.engine.cluster.SlotDataCommands;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.MachineLink;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.CommandCheck;
@@ -34,6 +35,7 @@ import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationCommands;
 import io.clusterjar.engine.scripting.ScriptingService;
 import io.clusterjar.engine.site.MachineGuard;
+import io.clusterjar.engine.site.MachineRequests;
 import io.clusterjar.engine.site.SiteGuard;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -201,6 +203,10 @@ final class NodeParts {
             cluster.setGuard(guard);
         } else if (config.protectsData()) {
             replication.setGuard(new MachineGuard(engine, replication, aof));
+        }
+        MachineLink machine = config.machineLink();
+        if (machine != null) {
+            replication.setMachineRequests(new MachineRequests(engine, machine)::run);
         }
     }
 

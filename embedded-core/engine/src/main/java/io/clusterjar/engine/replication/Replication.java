@@ -2,6 +2,7 @@ package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.admin.InfoSection;
 import io.clusterjar.engine.admin.InfoText;
+import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.InjectedBug;
@@ -9,6 +10,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.BlockedClients;
 import io.clusterjar.engine.core.Clients;
 import io.clusterjar.engine.core.Dataset;
+import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.core.FsyncListener;
 import io.clusterjar.engine.core.NodeConditions;
@@ -32,6 +34,7 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.SafeLog;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +78,7 @@ public final class Replication
     private @Nullable LongSupplier fsyncedOffsetSource;
     private @Nullable LongSupplier minSyncDelaySource;
     private @Nullable ReplicationGuard guard;
+    private @Nullable Function<EngineCall, @Nullable CallOutcome> machineRequests;
     private boolean started;
     private String getAckArgument = "*";
     private boolean acksRequested;
@@ -249,6 +253,16 @@ public final class Replication
     @Nullable
     ReplicationGuard guard() {
         return guard;
+    }
+
+    public void setMachineRequests(Function<EngineCall, @Nullable CallOutcome> requests) {
+        machineRequests = requests;
+    }
+
+    /** Runs a {@code REPLCONF} that is meant for the machine of an edge node, or returns null. */
+    @Nullable
+    CallOutcome offerToMachine(EngineCall call) {
+        return machineRequests == null ? null : machineRequests.apply(call);
     }
 
     /** Connects a replica that its guard had kept from it. */

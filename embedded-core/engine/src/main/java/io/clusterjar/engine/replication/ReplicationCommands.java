@@ -138,6 +138,9 @@ public final class ReplicationCommands implements CommandGroup {
         }
         ReplicationGuard guard = replication.guard();
         CallOutcome guarded = guard == null ? null : guard.run(call);
+        if (guarded == null) {
+            guarded = replication.offerToMachine(call);
+        }
         if (guarded != null) {
             return guarded;
         }

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.machine;
 
 import io.clusterjar.ChronicleStorage;
 import io.clusterjar.StartFailedException;
+import io.clusterjar.edge.internal.monitor.SyncRecord;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.DamageCheck;
@@ -23,6 +24,7 @@ public final class DataDirectory {
     /** The file from which Chronicle storage starts, with or without an AOF. */
     private static final String CHECKPOINT = "checkpoint";
 
+    private static final String NODE_TABLE = "nodes.conf";
     private static final String RECORD = "deployment.conf";
     private static final String DAMAGED_RECORD = RECORD + ".damaged";
     private static final String COPY = "rdb-to-aof.tmp";
@@ -41,6 +43,7 @@ public final class DataDirectory {
                 throw new IllegalArgumentException(
                         subject + " is the subdirectory of one node. Use its parent, " + directory.getParent());
             }
+            checkTopology(subject, directory, "", hasPeers);
             return;
         }
         String topology;
@@ -56,11 +59,21 @@ public final class DataDirectory {
         } catch (IOException e) {
             throw new StartFailedException(settings.name() + " cannot start: " + e, e);
         }
-        if (hasPeers && topology.startsWith("a standalone")) {
+        checkTopology(subject, directory, topology, hasPeers);
+    }
+
+    /** Recognises a site by the files of its nodes too, because the record of the topology may be lost. */
+    private static void checkTopology(String subject, Path directory, String topology, boolean hasPeers) {
+        boolean standalone = topology.startsWith("a standalone");
+        boolean site = topology.contains("a cluster of their own accord")
+                || (!standalone
+                        && !topology.startsWith("a cluster")
+                        && Files.exists(directory.resolve(NODE).resolve(NODE_TABLE)));
+        if (hasPeers && standalone) {
             throw new IllegalArgumentException(subject + " contains a standalone node, which cannot join a cluster."
                     + " Remove peers(..) to open it, or use an empty directory for the cluster");
         }
-        if (!hasPeers && topology.contains("a cluster of their own accord")) {
+        if (!hasPeers && site) {
             throw new IllegalArgumentException(subject + " contains a machine of a cluster."
                     + " Set peers(..) to open it, or use an empty directory for a standalone node");
         }
@@ -76,6 +89,10 @@ public final class DataDirectory {
             List<String> files = disk.list();
             if (!hasAof(files, config)) {
                 adoptSnapshot(disk, files, settings, config);
+            }
+            if (files.contains(SyncRecord.FILE)
+                    && config.text(ConfigKey.REPLICAOF).isEmpty()) {
+                warn(settings, "was a replica, but starts as a master, because no server to replicate is set");
             }
             String acl = config.text(ConfigKey.ACLFILE);
             if (files.contains(acl)) { // the node would prefer this copy to the user's file

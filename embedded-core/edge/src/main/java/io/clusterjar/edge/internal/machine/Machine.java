@@ -67,16 +67,13 @@ public final class Machine implements AutoCloseable {
 
     /**
      * Creates a machine from all nodes of a deployment that runs in real time. It restarts nodes that stop. {@link
-     * #close()} closes the deployment last, and also runs when the JVM exits.
+     * #close()} closes the deployment last.
      */
     public static Machine owning(MachineSettings settings, RedisDeployment handle) {
         Machine machine = new Machine(settings, handle, handle.nodes(), true);
         machine.closeLater(handle);
         try {
             machine.supervisor = machine.closeLater(NodeSupervisor.start(machine));
-            Thread hook = new Thread(machine::close, "clusterjar-" + settings.name() + "-shutdown");
-            Runtime.getRuntime().addShutdownHook(hook);
-            machine.shutdownHook = hook;
         } catch (RuntimeException | Error e) {
             machine.closeAfter(e);
             throw e;
@@ -84,8 +81,20 @@ public final class Machine implements AutoCloseable {
         return machine;
     }
 
+    /** Makes the machine close when the JVM exits. If it is exiting already, closes the machine and throws. */
+    public void addShutdownHook() {
+        try {
+            Thread hook = new Thread(this::close, "clusterjar-" + name() + "-shutdown");
+            Runtime.getRuntime().addShutdownHook(hook);
+            shutdownHook = hook;
+        } catch (RuntimeException | Error e) {
+            closeAfter(e);
+            throw e;
+        }
+    }
+
     /**
-     * Removes the shutdown hook, for an owner that closes the machine in a hook of its own.
+     * Removes the shutdown hook.
      *
      * @return false if there is none, or if the JVM is already exiting
      */

@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.access.Handles;
+import io.clusterjar.engine.config.MachineLink;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.internal.settings.NodeSettings;
 import java.nio.file.Path;
@@ -62,6 +63,8 @@ public final class MachineLauncher {
         NodeSettings nodeSettings = Handles.settings(builder);
         nodeSettings.useInProduction(production);
         nodeSettings.addCompletion(resolved -> resolved.config().outboxLimits(settings.outboxLimits()));
+        MachineLink link = new MachineLink();
+        nodeSettings.addCompletion(resolved -> resolved.config().machineLink(link));
         for (Map.Entry<String, String> parameter : settings.parameters()) {
             applyParameter(builder, parameter.getKey(), parameter.getValue());
         }

@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.monitor;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.EdgeHealth;
 import io.clusterjar.engine.util.Causes;
+import io.clusterjar.engine.util.SafeText;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.NodeRuntime;
@@ -24,7 +25,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events, health and meters of one machine. Subsystems publish to it.
+ * The events, health and meters of one machine. Subsystems publish to it. Their texts may quote other servers,
+ * so it escapes and shortens each event and reason.
  *
  * <p>Thread-safe. Only {@link #watch} and {@link #close} block, so the other methods can be called on an event loop.
  * Without a log and listeners, a monitor of nodes in virtual time starts no thread and does not depend on real time.
@@ -72,8 +74,7 @@ public final class Monitor implements AutoCloseable {
         closedReport = HealthReport.of(Impact.NOT_LIVE, machine + " is closed");
         Logger log = System.getLogger("io.clusterjar.edge");
         if (logsEvents) {
-            Consumer<EdgeEvent> logger = event -> log.log(event.level(), event.toString());
-            queues.add(new EventQueue(machine, liveness, logger, log, true));
+            queues.add(new EventQueue(machine, liveness, new EventLog(log), log, true));
         }
         for (Consumer<EdgeEvent> listener : listeners) {
             queues.add(new EventQueue(machine, liveness, listener, log, false));
@@ -125,7 +126,8 @@ public final class Monitor implements AutoCloseable {
         if (queues.isEmpty()) {
             return;
         }
-        EdgeEvent event = new EdgeEvent(Instant.now(), machine, Optional.ofNullable(node), type, level, message);
+        EdgeEvent event =
+                new EdgeEvent(Instant.now(), machine, Optional.ofNullable(node), type, level, SafeText.line(message));
         synchronized (limiter) {
             limiter.offer(event, System.nanoTime());
         }
@@ -193,6 +195,12 @@ public final class Monitor implements AutoCloseable {
         NodeWatcher nodes = watcher;
         boolean live = liveness.isLive(System.nanoTime()) && (nodes == null || nodes.isLive());
         return live ? noMemoryReport : noMemoryNotLiveReport;
+    }
+
+    /** Returns the latest sample of each node. */
+    public List<MachineStatus.Node> nodes() {
+        NodeWatcher nodes = watcher;
+        return nodes == null ? List.of() : nodes.statuses();
     }
 
     // ---- meters

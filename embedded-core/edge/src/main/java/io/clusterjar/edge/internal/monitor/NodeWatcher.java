@@ -220,6 +220,12 @@ final class NodeWatcher implements DeploymentListener {
                 .max(Duration::compareTo);
     }
 
+    List<MachineStatus.Node> statuses() {
+        return nodes.stream()
+                .map(node -> MachineStatus.Node.of(node.latest(), node.state()))
+                .toList();
+    }
+
     List<Meter> meters() {
         List<Meter> meters = new ArrayList<>();
         for (WatchedNode node : nodes) {

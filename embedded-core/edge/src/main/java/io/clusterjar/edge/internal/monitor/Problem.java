@@ -1,4 +1,10 @@
 package io.clusterjar.edge.internal.monitor;
 
-/** One reason in a health report. */
-record Problem(Impact impact, String text) {}
+import io.clusterjar.engine.util.SafeText;
+
+/** One reason in a health report. Its text may quote another server, so it is escaped and shortened. */
+record Problem(Impact impact, String text) {
+    Problem {
+        text = SafeText.line(text);
+    }
+}

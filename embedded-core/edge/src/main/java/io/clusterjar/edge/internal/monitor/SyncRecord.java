@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeMs the time, in milliseconds since the epoch
  * @param hadKeys true if the replica had keys then, so that an empty replica is known to have lost them
  */
-record SyncRecord(long timeMs, boolean hadKeys) {
-    static final String FILE = "last-sync";
+public record SyncRecord(long timeMs, boolean hadKeys) {
+    public static final String FILE = "last-sync";
 
     private static final Pattern FORMAT = Pattern.compile("time-ms=(\\d{1,18}) had-keys=(true|false)\\s*");
     private static final int MAX_BYTES = 100;

@@ -8,6 +8,7 @@ import io.clusterjar.edge.internal.options.EdgeOption.Kind;
 import io.clusterjar.frameworks.OptionType;
 import io.clusterjar.frameworks.RedisParameters;
 import io.clusterjar.internal.settings.UserFile;
+import java.lang.System.Logger.Level;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,6 +35,8 @@ public final class EdgeDescription {
     private final List<EdgeOption> table;
     private final Function<EdgeOption, String> spelling;
     private final Map<String, Value> values = new LinkedHashMap<>();
+    /** The labels of the options that were given an empty value, by name. */
+    private final Map<String, String> empty = new LinkedHashMap<>();
 
     /**
      * Creates an empty description.
@@ -63,7 +66,9 @@ public final class EdgeDescription {
         if (given.isEmpty() && guardsAccess) {
             throw new IllegalArgumentException(label + " is empty. Give it a value, or leave it out");
         }
-        if (!given.isEmpty() && (option.kind() != Kind.FLAG || OptionType.FLAG.convert(label, given.get(0)) != null)) {
+        if (given.isEmpty()) {
+            empty.put(option.name(), label);
+        } else if (option.kind() != Kind.FLAG || OptionType.FLAG.convert(label, given.get(0)) != null) {
             values.put(option.name(), new Value(option, label, given));
         }
     }
@@ -114,13 +119,35 @@ public final class EdgeDescription {
     /** Starts a builder from {@link #builder()}, and replaces the builder's names for options in its errors. */
     public EdgeRedis start(EdgeRedisBuilder builder) {
         try {
-            return builder.start();
+            EdgeRedis edge = builder.start();
+            warnOfEmptyOptions();
+            return edge;
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(withLabels(String.valueOf(e.getMessage())), e);
         } catch (StartFailedException e) {
             String message = withLabels(String.valueOf(e.getMessage()));
             throw message.equals(e.getMessage()) ? e : new StartFailedException(message, e);
         }
+    }
+
+    /** An empty value usually comes from a variable that was meant to be set. */
+    private void warnOfEmptyOptions() {
+        empty.forEach((name, label) -> {
+            String effect =
+                    switch (name) {
+                        case "peers", "replica-of" ->
+                            has("peers") || has("replica-of") ? null : "is a master on its own";
+                        case "outbox" -> "has no outbox";
+                        case "backup-directory" -> "takes no backups";
+                        default -> null;
+                    };
+            if (effect != null) {
+                System.getLogger("io.clusterjar.edge")
+                        .log(
+                                Level.WARNING,
+                                label + " is empty, so this machine " + effect + ". Give it a value, or leave it out");
+            }
+        });
     }
 
     private String withLabels(String message) {

@@ -2,13 +2,16 @@ package io.clusterjar.edge.internal.options;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.machine.Machine;
+import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/** Reaches the machine behind a handle. It reads a private field, because an accessor would be part of the API. */
+/** Reaches what is behind a handle. It reads private fields, because an accessor would be part of the API. */
 public final class EdgeHandles {
-    private static final VarHandle MACHINE = machineField();
+    private static final VarHandle MACHINE = field(EdgeRedis.class, "machine", Machine.class);
+    private static final VarHandle SETTINGS = field(Upstream.class, "settings", UpstreamSettings.class);
 
     private EdgeHandles() {}
 
@@ -16,21 +19,15 @@ public final class EdgeHandles {
         return ((Machine) MACHINE.get(edge)).handle();
     }
 
-    /**
-     * Keeps the machine running when the JVM begins to exit, for an owner that first closes its clients.
-     *
-     * @return false if the machine has no shutdown hook
-     */
-    public static boolean removeShutdownHook(EdgeRedis edge) {
-        return ((Machine) MACHINE.get(edge)).removeShutdownHook();
+    public static UpstreamSettings settings(Upstream upstream) {
+        return (UpstreamSettings) SETTINGS.get(upstream);
     }
 
-    private static VarHandle machineField() {
+    private static VarHandle field(Class<?> owner, String name, Class<?> type) {
         try {
-            return MethodHandles.privateLookupIn(EdgeRedis.class, MethodHandles.lookup())
-                    .findVarHandle(EdgeRedis.class, "machine", Machine.class);
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("Cannot access EdgeRedis.machine", e);
+            throw new LinkageError("Cannot access " + owner.getSimpleName() + "." + name, e);
         }
     }
 }

@@ -55,7 +55,7 @@ public final class EdgeOptions {
     }
 
     private List<EdgeOption> memberTable() {
-        rows.add(new EdgeOption("member", ADDRESS, null, "at", "A running machine of the cluster. Required.", null));
+        rows.add(new EdgeOption("member", ADDRESS, null, "at", "A running machine. Required.", null));
         addLogin("member");
         addPart("member", "member-tls-directory", PATH, "tls", "Directory with the files of `edge certificates`.");
         return List.copyOf(rows);
@@ -66,6 +66,7 @@ public final class EdgeOptions {
         add("name", TEXT, "name", "Name in logs and meters.", (b, v) -> b.name(v.text()));
         add("bind", WORDS, "bind", "Addresses to listen on.", (b, v) -> b.bind(v.words()));
         add("port", NUMBER, "port", "Port for clients.", (b, v) -> b.port(v.as(INT)));
+        add("http", ADDRESS, "http", "Address that serves /live, /ready and /metrics.", EdgeOptions::setHttp);
         add("version", TEXT, "version", "Server to emulate, such as valkey-9.1.", (b, v) -> b.version(v.as(VERSION)));
         add(
                 "modules",
@@ -100,6 +101,11 @@ public final class EdgeOptions {
                         v.file(), v.with("tls-key").file(), v.with("tls-ca").file()));
         addPart("tls-cert", "tls-key", PATH, "tls", "Private key of that certificate.");
         addPart("tls-cert", "tls-ca", PATH, "tls", "PEM certificate of the CA.");
+    }
+
+    private static void setHttp(EdgeRedisBuilder builder, Value value) {
+        Upstream address = value.server();
+        builder.http(address.host(), address.port());
     }
 
     private static void setModules(EdgeRedisBuilder builder, Value names) {

@@ -1,0 +1,35 @@
+package io.clusterjar.engine.config;
+
+import java.util.List;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reference from the nodes of an edge machine to that machine, which is created after they have loaded their data.
+ * It is part of their configuration, so that a restarted node keeps it. Thread-safe.
+ */
+public final class MachineLink {
+    /** The operations of a machine. Nodes call them on their event loop, so they must not block. */
+    public interface Handler {
+        /** Returns the state of the machine, as names and values in turn. */
+        List<String> status();
+
+        /**
+         * Starts adding an event to the outbox. If the result is cancelled before its turn, the event is dropped.
+         *
+         * @return completes once the event is fsynced, or fails with a message for the client
+         */
+        Future<?> addEvent(List<byte[]> fields);
+    }
+
+    private volatile @Nullable Handler handler;
+
+    public void attach(Handler machine) {
+        handler = machine;
+    }
+
+    /** Returns null while the machine starts. */
+    public @Nullable Handler handler() {
+        return handler;
+    }
+}
