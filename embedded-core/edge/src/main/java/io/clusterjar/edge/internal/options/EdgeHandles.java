@@ -5,29 +5,31 @@ import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 
-/** Reaches what is behind a handle. It reads private fields, because an accessor would be part of the API. */
+/** Reaches what is behind a handle. It calls package-private methods, because public ones would be part of the API. */
 public final class EdgeHandles {
-    private static final VarHandle MACHINE = field(EdgeRedis.class, "machine", Machine.class);
-    private static final VarHandle SETTINGS = field(Upstream.class, "settings", UpstreamSettings.class);
-
     private EdgeHandles() {}
 
     public static RedisDeployment deployment(EdgeRedis edge) {
-        return ((Machine) MACHINE.get(edge)).handle();
+        return ((Machine) call(edge, "machine")).handle();
     }
 
     public static UpstreamSettings settings(Upstream upstream) {
-        return (UpstreamSettings) SETTINGS.get(upstream);
+        return (UpstreamSettings) call(upstream, "settings");
     }
 
-    private static VarHandle field(Class<?> owner, String name, Class<?> type) {
+    private static Object call(Object handle, String name) {
         try {
-            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
+            Method method = handle.getClass().getDeclaredMethod(name);
+            method.setAccessible(true);
+            return method.invoke(handle);
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("Cannot access " + owner.getSimpleName() + "." + name, e);
+            if (e instanceof InvocationTargetException && e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            throw new LinkageError("Cannot call " + handle.getClass().getSimpleName() + "." + name, e);
         }
     }
 }
