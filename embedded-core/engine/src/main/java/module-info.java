@@ -50,7 +50,8 @@ module io.clusterjar.engine {
             io.clusterjar.core,
             io.clusterjar.server;
     exports io.clusterjar.engine.fixture to
-            io.clusterjar.core;
+            io.clusterjar.core,
+            io.clusterjar.edge;
     exports io.clusterjar.engine.intercept to
             io.clusterjar.core;
     exports io.clusterjar.engine.module to
@@ -78,6 +79,7 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.port.memory to
             io.clusterjar.bloom,
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.json,
             io.clusterjar.runtime,
             io.clusterjar.search,
@@ -104,6 +106,7 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.profile to
             io.clusterjar.bloom,
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.json,
             io.clusterjar.search,
             io.clusterjar.server,
@@ -140,6 +143,7 @@ module io.clusterjar.engine {
     exports io.clusterjar.engine.store to
             io.clusterjar.bloom,
             io.clusterjar.core,
+            io.clusterjar.edge,
             io.clusterjar.json,
             io.clusterjar.search,
             io.clusterjar.timeseries,

@@ -546,8 +546,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * Writes the keys and functions of all masters as one RDB file, which a server of the same version loads. All nodes
-     * are suspended meanwhile, so each key occurs once even during a slot migration. The file is replaced atomically.
+     * Writes the keys and functions of all masters as one RDB file. All nodes are suspended meanwhile, so each key
+     * occurs once even during a slot migration. The file is replaced atomically. A real server of the same version
+     * loads it, unless the data has a Search index or a compaction rule; see {@link #exportPortableData}.
      *
      * <p>If all nodes are standalone replicas of one master outside this deployment, the file has the data of the most
      * advanced replica, even while its link is down.
@@ -558,7 +559,19 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * @since 0.1.0
      */
     public void exportData(Path file) {
-        DataExport.write(internal, file);
+        DataExport.write(internal, file, false);
+    }
+
+    /**
+     * Like {@link #exportData}, but moves the Search definitions and the compaction rules out of the RDB, so that a real
+     * server loads it. They are written as commands to a file whose name ends in {@code .commands}, such as {@code
+     * dump.rdb.commands}. Replay it after the load with {@code redis-cli < dump.rdb.commands}. It is empty if there are
+     * none, and is replaced just before the RDB.
+     *
+     * @since 0.2.0
+     */
+    public void exportPortableData(Path file) {
+        DataExport.write(internal, file, true);
     }
 
     /**

@@ -2,12 +2,16 @@ package io.clusterjar.edge;
 
 import io.clusterjar.edge.internal.backup.Backup;
 import io.clusterjar.edge.internal.backup.BackupSchedule;
+import io.clusterjar.edge.internal.backup.BackupScheduler;
 import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.cluster.ClusterMember;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
+import io.clusterjar.edge.internal.cluster.TransferCalls;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
+import io.clusterjar.edge.internal.transfer.LiveBackup;
+import io.clusterjar.internal.data.NodeBackup;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -65,22 +69,49 @@ public final class EdgeRedis implements AutoCloseable {
     }
 
     /**
-     * Writes the keys and functions of one moment as an RDB file, while clients continue. The node may be a replica,
-     * even one whose link is down. The outbox, the configuration and the ACL users are not included.
+     * Writes the keys, functions and Search indexes of one moment as an RDB file, while clients continue. The outbox, the
+     * configuration and the ACL users are not included. A single machine may be a replica, even one whose link is down.
+     *
+     * <p>In a cluster, the file has the data of all shards. Every master pauses its writes until all are ready, usually
+     * for milliseconds and at most for 2 seconds, and needs room for its snapshot in its directory. After a failover the
+     * backup starts again, for up to 30 seconds and five pauses. It waits up to 10 minutes for another backup.
      *
      * <p>The data is streamed to {@code temp-*.rdb} beside {@code file}, which is synced, verified and renamed. After a
      * failure or a kill an existing {@code file} is unchanged, but a kill leaves the temporary file. The backup waits
      * for a running AOF rewrite or save, and delays the next one.
      *
-     * @throws io.clusterjar.ClusterjarException if the node is down or loading, stops, or writes no key for 60 seconds,
-     *     if it is a replica that has no keys and is not in sync, or if the thread is interrupted
+     * @throws io.clusterjar.ClusterjarException if a slot has no master; if the node of a single machine is down or
+     *     loading, stops, writes no key for 60 seconds, or is a replica that has no keys and is not in sync; if a restore
+     *     has not finished; or if the thread is interrupted
      * @throws java.io.UncheckedIOException if the file cannot be written
      * @throws IllegalArgumentException if the file is inside the directory of a node
-     * @throws IllegalStateException on a machine of a cluster
      * @see EdgeRedisBuilder#restoreFrom
      */
     public void backup(Path file) {
-        Backup.write(machine, Objects.requireNonNull(file, "file"));
+        Backup.write(machine, Objects.requireNonNull(file, "file"), target -> writeBackup(target, false));
+    }
+
+    /**
+     * Like {@link #backup}, but moves the Search definitions and the compaction rules out of the RDB, so that a real
+     * server loads it. They are written as commands to a file whose name ends in {@code .commands}, such as {@code
+     * shop.rdb.commands}. Replay it after the load with {@code redis-cli < shop.rdb.commands}. It is empty if there are
+     * none, and is replaced just before the RDB. Every node needs room for its snapshot in its directory.
+     *
+     * @since 0.2.0
+     */
+    public void backupPortable(Path file) {
+        Backup.write(machine, Objects.requireNonNull(file, "file"), target -> writeBackup(target, true));
+    }
+
+    private void writeBackup(Path file, boolean portable) {
+        ClusterMember current = member;
+        if (current != null) {
+            current.transfer(calls -> LiveBackup.write(calls, file, portable));
+        } else if (portable) {
+            TransferCalls.inProcess(machine.nodes().get(0), calls -> LiveBackup.write(calls, file, true));
+        } else {
+            NodeBackup.write(machine.nodes().get(0), file);
+        }
     }
 
     /**
@@ -155,8 +186,15 @@ public final class EdgeRedis implements AutoCloseable {
         }
     }
 
+    /** Starts the scheduled backups. They close first, so no backup runs during the handover. */
     EdgeRedis schedule(BackupSchedule backups) {
-        throw new UnsupportedOperationException();
+        try {
+            BackupScheduler.start(machine, backups, file -> writeBackup(file, false));
+            return this;
+        } catch (RuntimeException | Error e) {
+            machine.closeAfter(e);
+            throw e;
+        }
     }
 
     ClusterMember member(String operation) {

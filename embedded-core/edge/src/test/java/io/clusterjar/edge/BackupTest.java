@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
-import io.clusterjar.edge.internal.backup.Backup;
-import io.clusterjar.edge.internal.machine.Machine;
+import io.clusterjar.RedisModule;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.deployment.Server;
@@ -289,15 +288,63 @@ class BackupTest {
     }
 
     @Test
-    void shouldRefuseAMachineOfACluster() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1);
-                Machine machine = new Machine(
-                        builder("source", false).settings(),
-                        cluster,
-                        cluster.nodes().subList(0, 1))) {
-            assertThatThrownBy(() -> Backup.write(machine, file()))
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("redis-cli --cluster backup");
+    void shouldOmitTheKeysOfTheOutbox() {
+        try (EdgeRedis edge = builder("source", false).start()) {
+            edge.client().set("price", "7");
+            edge.client().execute("XADD", "clusterjar:outbox:{a}", "*", "item", "tea");
+            edge.backup(file());
+        }
+
+        try (EdgeRedis restored = builder("restored", false).restoreFrom(file()).start()) {
+            assertThat(node(restored).keyCount()).isOne();
+            assertThat(restored.client().get("price")).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void shouldKeepThePreviousBackupWhenARestoreHasNotFinished() throws IOException {
+        writePreviousBackup();
+        try (EdgeRedis edge = builder("source", false).start()) {
+            edge.client().set("clusterjar:unfinished-restore", "");
+
+            assertThatThrownBy(() -> edge.backup(file())).hasMessageContaining("a restore has not finished");
+            assertThatThrownBy(() -> edge.backupPortable(file())).hasMessageContaining("a restore has not finished");
+        }
+        assertPreviousBackupIsKept();
+    }
+
+    @Test
+    void shouldBeLoadedByRealRedisDespiteAnIndexOnlyWhenItIsPortable() throws Exception {
+        RealRedis.require(RealServer.REDIS_8_8);
+        Path plain = file().resolveSibling("plain.rdb");
+        try (EdgeRedis edge = builder("source", false)
+                .version(ServerVersion.REDIS_8_8)
+                .modules(RedisModule.SEARCH)
+                .start()) {
+            edge.client().execute("FT.CREATE", "items", "PREFIX", "1", "item:", "SCHEMA", "name", "TEXT");
+            edge.client().execute("HSET", "item:1", "name", "green tea");
+            edge.backup(plain);
+            edge.backupPortable(file());
+        }
+
+        assertThat(file().resolveSibling("shop.rdb.commands"))
+                .hasContent("FT.CREATE items PREFIX 1 item: SCHEMA name TEXT");
+        assertThat(nameInRealRedis(file())).contains("green tea");
+        assertThatThrownBy(() -> nameInRealRedis(plain)).hasStackTraceContaining("cj-search");
+    }
+
+    private static String nameInRealRedis(Path rdb) {
+        try (RealRedis redis = RealRedis.start(
+                        RealServer.REDIS_8_8,
+                        "--dir",
+                        rdb.getParent().toString(),
+                        "--dbfilename",
+                        "" + rdb.getFileName());
+                EmbeddedRedis waiter = EmbeddedRedis.builder().start();
+                Jedis client = new Jedis("127.0.0.1", redis.port(), 60_000)) {
+            waiter.await()
+                    .until("it has loaded", () -> client.info("persistence").contains("\nloading:0"));
+            return client.hget("item:1", "name");
         }
     }
 

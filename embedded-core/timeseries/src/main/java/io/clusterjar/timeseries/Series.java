@@ -1,10 +1,12 @@
 package io.clusterjar.timeseries;
 
+import io.clusterjar.engine.store.KeyLink;
 import io.clusterjar.engine.store.KeyReferences;
 import io.clusterjar.engine.store.ModuleOutput;
 import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.util.Bytes;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -238,6 +240,28 @@ final class Series extends ModuleValue {
     @Override
     public void digest(ModuleOutput out) {
         SeriesType.digest(this, out);
+    }
+
+    @Override
+    public List<KeyLink> links(byte[] key) {
+        List<KeyLink> links = new ArrayList<>();
+        String own = Bytes.text(key);
+        if (sourceKey != null) {
+            links.add(new KeyLink(Bytes.text(sourceKey), own, List.of()));
+        }
+        for (Rule rule : rules) {
+            String target = Bytes.text(rule.destination());
+            List<String> command = List.of(
+                    "TS.CREATERULE",
+                    own,
+                    target,
+                    "AGGREGATION",
+                    rule.aggregator().lowerCaseName(),
+                    Long.toString(rule.buckets().durationMs()),
+                    Long.toString(rule.buckets().alignmentMs()));
+            links.add(new KeyLink(own, target, command));
+        }
+        return links;
     }
 
     @Override

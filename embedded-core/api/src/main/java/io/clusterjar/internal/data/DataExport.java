@@ -2,6 +2,7 @@ package io.clusterjar.internal.data;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.engine.fixture.DefinitionCommands;
 import io.clusterjar.engine.fixture.FixtureException;
 import io.clusterjar.engine.fixture.KeyDistributor;
 import io.clusterjar.engine.fixture.MergedRdb;
@@ -25,20 +26,30 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the data of a deployment to one RDB file, which it replaces atomically. */
 public final class DataExport {
     private DataExport() {}
 
-    /** Writes the keys and functions of all masters as one RDB file, and replaces {@code file} atomically. */
-    public static void write(Deployment deployment, Path file) {
+    /**
+     * Writes the keys and functions of all masters as one RDB file, and replaces {@code file} atomically.
+     *
+     * @param portable true to write what a real server cannot load to a second file, as commands
+     */
+    public static void write(Deployment deployment, Path file, boolean portable) {
         Objects.requireNonNull(file, "file");
         deployment.checkOpen();
-        deployment.requireManaged("exportData(..)");
+        deployment.requireManaged(portable ? "exportPortableData(..)" : "exportData(..)");
         Path target = file.toAbsolutePath();
         try {
-            RdbFiles.replace(
-                    target, (out, temporary) -> deployment.atSafepoint(() -> write(deployment, RdbFiles.sinkOf(out))));
+            RdbFiles.replace(target, (out, temporary) -> {
+                DefinitionCommands commands = portable ? new DefinitionCommands() : null;
+                deployment.atSafepoint(() -> write(deployment, RdbFiles.sinkOf(out), commands));
+                if (commands != null) {
+                    RdbFiles.writeCommands(target, commands);
+                }
+            });
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot export the data to " + target + ": " + ConfigFiles.reason(e), e);
         } catch (UncheckedIOException e) {
@@ -48,7 +59,7 @@ public final class DataExport {
         }
     }
 
-    private static void write(Deployment deployment, RdbSink sink) {
+    private static void write(Deployment deployment, RdbSink sink, @Nullable DefinitionCommands portable) {
         Shards shards = shardsOf(deployment);
         if (deployment.engine() == NodeEngine.PROCESS) {
             ProcessExport.write(shards.masters(), shards.owners(), sink);
@@ -63,7 +74,7 @@ public final class DataExport {
             }
             masters.add(data);
         }
-        new MergedRdb(masters, shards.owners()).writeTo(sink);
+        new MergedRdb(masters, shards.owners(), portable).writeTo(sink);
     }
 
     /** Returns the current masters, or throws if a part of the data has none. */

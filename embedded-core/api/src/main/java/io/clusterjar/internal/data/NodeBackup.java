@@ -93,7 +93,11 @@ public final class NodeBackup {
             throw thrown;
         }
         out.getFD().sync();
-        keys = RdbFiles.verify(temporary, config);
+        keys = RdbFiles.verify(temporary, config, () -> {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new ClusterjarException(message("the thread was interrupted"));
+            }
+        });
     }
 
     private void run(RedisNode source, NodeSnapshot snapshot, FileOutputStream out) throws IOException {
@@ -123,6 +127,9 @@ public final class NodeBackup {
         }
         if (!started) {
             requireData();
+            if (!snapshot.refusal().isEmpty()) {
+                throw new ClusterjarException(message(snapshot.refusal()));
+            }
             started = snapshot.tryStart();
         }
         return snapshot.keysWritten();

@@ -2,6 +2,7 @@ package io.clusterjar.internal.data;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.fixture.DefinitionCommands;
 import io.clusterjar.engine.module.ModuleSet;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
@@ -28,12 +29,12 @@ public final class RdbFiles {
     private RdbFiles() {}
 
     /** Writes the content of a temporary file. */
-    interface Content {
+    public interface Content {
         void writeTo(FileOutputStream out, Path temporary) throws IOException;
     }
 
     /** Writes and syncs a temporary file, and renames it to {@code file}. After a failure that file is unchanged. */
-    static void replace(Path file, Content content) throws IOException {
+    public static void replace(Path file, Content content) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IOException(Files.isDirectory(file) ? "Is a directory" : "Not a regular file");
         }
@@ -56,7 +57,17 @@ public final class RdbFiles {
         }
     }
 
-    static RdbSink sinkOf(FileOutputStream out) {
+    /** Returns the file that holds the definitions of a portable RDB. */
+    public static Path commandsOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".commands");
+    }
+
+    /** Replaces the file that holds the definitions of a portable RDB. */
+    public static void writeCommands(Path file, DefinitionCommands commands) throws IOException {
+        replace(commandsOf(file), (out, temporary) -> commands.writeTo(sinkOf(out)));
+    }
+
+    public static RdbSink sinkOf(FileOutputStream out) {
         return (bytes, offset, length) -> {
             try {
                 out.write(bytes, offset, length);
@@ -74,22 +85,34 @@ public final class RdbFiles {
      * @throws CorruptRdbException if that node cannot load the file, or if other data follows the RDB
      */
     public static long verify(Path file, ServerConfig config) throws IOException {
-        KeyCounter counter = new KeyCounter(config);
+        return verify(file, config, () -> {});
+    }
+
+    /** Like {@link #verify(Path, ServerConfig)}. {@code onKey} runs after each key, and can throw to cancel. */
+    public static long verify(Path file, ServerConfig config, Runnable onKey) throws IOException {
+        KeyCounter counter = new KeyCounter(config, onKey);
+        read(file, counter, config);
+        return counter.keys;
+    }
+
+    /** Passes a whole file to a visitor. Throws a {@link CorruptRdbException} if other data follows the RDB. */
+    public static void read(Path file, RdbVisitor visitor, ServerConfig config) throws IOException {
         try (ByteSource source = FileDisk.openSource(file)) {
-            long lengthBytes = new RdbReader(source, counter, EncodingLimits.of(config)).read();
+            long lengthBytes = new RdbReader(source, visitor, EncodingLimits.of(config)).read();
             if (lengthBytes < source.lengthBytes()) {
                 throw new CorruptRdbException("unexpected data after the end of the RDB", lengthBytes);
             }
         }
-        return counter.keys;
     }
 
     private static final class KeyCounter implements RdbVisitor {
         private final RdbCompatibility compatibility;
         private final int databases;
+        private final Runnable onKey;
         private long keys;
 
-        KeyCounter(ServerConfig config) {
+        KeyCounter(ServerConfig config, Runnable onKey) {
+            this.onKey = onKey;
             ModuleSet.of(config); // finds the modules, whose types the file may have
             compatibility = RdbCompatibility.of(config);
             databases = config.integer(ConfigKey.DATABASES);
@@ -106,6 +129,7 @@ public final class RdbFiles {
                 throw new RdbRejectedException("database " + database + " is out of range for databases=" + databases);
             }
             keys++;
+            onKey.run();
         }
     }
 }

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,6 +59,8 @@ final class MachineCommand implements Callable<Integer> {
                         "Serve every slot without the machines that do not answer.",
                         "This can lose confirmed writes. Run it only if health names it, and those machines will not"
                                 + " return.");
+        BackupCommand.addTo(edge, context);
+        RestoreCommand.addTo(edge, context);
     }
 
     private void registerWithMachine(CommandSpec edge, String name, String summary, String condition) {
@@ -84,22 +87,31 @@ final class MachineCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        String peer = spec.positionalParameters().isEmpty()
+                ? ""
+                : spec.positionalParameters().get(0).getValue();
+        String message = withMember(spec, context, member -> {
+            change.accept(member, peer);
+            return result.replace("%s", peer);
+        });
+        context.out().println(Text.line(message));
+        return ExitCode.OK;
+    }
+
+    /** Runs an operation on the member that the flags name, and converts its failures to those of a command. */
+    static <T> T withMember(CommandSpec spec, Context context, Function<Upstream, T> operation) {
         for (OptionSpec option : Objects.requireNonNull(spec.parent()).options()) {
             if (!option.originalStringValues().isEmpty()) {
                 throw new UsageException(option.longestName() + " does not apply to " + spec.name());
             }
         }
-        String peer = spec.positionalParameters().isEmpty()
-                ? ""
-                : spec.positionalParameters().get(0).getValue();
         try {
-            change.accept(EdgeFlags.read(spec, EdgeOptions.MEMBER, context).member(), peer);
+            return operation.apply(
+                    EdgeFlags.read(spec, EdgeOptions.MEMBER, context).member());
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         } catch (ClusterjarException | UncheckedIOException e) {
             throw new CommandException(String.valueOf(e.getMessage()), e);
         }
-        context.out().println(Text.line(result.replace("%s", peer)));
-        return ExitCode.OK;
     }
 }

@@ -22,6 +22,8 @@ public interface CommandCheck {
         SLOTS,
         /** The master of an edge site, until it is known to have every confirmed write. */
         SITE,
+        /** An edge node whose data a restore replaces. */
+        RESTORE,
         MEMORY,
         /** Writes after a failed RDB save. */
         DISK,

@@ -21,7 +21,11 @@ public final class Pauses {
         /** The handoff of an atomic slot migration. */
         SLOT_HANDOFF,
         /** The master of an edge site, until it is known to have every confirmed write. */
-        SITE
+        SITE,
+        /** A master of an edge site, until all masters are ready for the snapshots of a backup. */
+        BACKUP,
+        /** An edge node whose data a restore replaces. */
+        RESTORE
     }
 
     public enum Mode {
@@ -32,7 +36,7 @@ public final class Pauses {
 
     private final long[] untilMs = new long[Purpose.values().length];
     private final long[] sinceMs = new long[Purpose.values().length];
-    private final Mode[] modes = {Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE, Mode.WRITE};
+    private final Mode[] modes = new Mode[Purpose.values().length];
 
     interface Listener {
         /** Resumes the paused clients. */
@@ -56,6 +60,7 @@ public final class Pauses {
         this.timers = timers;
         this.checks = checks;
         this.listener = listener;
+        Arrays.fill(modes, Mode.WRITE);
     }
 
     /**

@@ -37,6 +37,7 @@ import io.clusterjar.engine.scripting.ScriptingService;
 import io.clusterjar.engine.site.MachineGuard;
 import io.clusterjar.engine.site.MachineRequests;
 import io.clusterjar.engine.site.SiteGuard;
+import io.clusterjar.engine.site.Transfers;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,8 @@ final class NodeParts {
     final SnapshotLoader loading;
     final ClusterTrace trace;
     final Disk disk;
+    /** Null unless the node belongs to an edge machine. */
+    private final @Nullable Transfers transfers;
 
     NodeParts(NodePorts ports, ServerConfig config, Address address, ClusterTrace trace, ProcessControl process) {
         this.config = config;
@@ -169,6 +172,12 @@ final class NodeParts {
         }
         installLaterClusterFeatures();
         installGuard();
+        transfers = config.protectsData() || config.siteCopies() > 0
+                ? new Transfers(engine, replication, snapshotWriter, disk)
+                : null;
+        if (transfers != null) {
+            replication.addMachineRequests(transfers::run);
+        }
         ports.timers().allowSkipping(new NodeSkipping(saving, aof, checkpoints, commands.pubSub()));
         modules = config.hasModules() ? new ModuleHost(engine, commands.info(), cluster, ports.net()) : null;
         table.rename(config);
@@ -206,7 +215,7 @@ final class NodeParts {
         }
         MachineLink machine = config.machineLink();
         if (machine != null) {
-            replication.setMachineRequests(new MachineRequests(engine, machine)::run);
+            replication.addMachineRequests(new MachineRequests(engine, machine)::run);
         }
     }
 
@@ -250,6 +259,9 @@ final class NodeParts {
         shutdown.stop();
         saving.close();
         aof.close();
+        if (transfers != null) {
+            transfers.close();
+        }
         snapshotWriter.cancel();
         if (checkpoints != null) {
             checkpoints.stop();

@@ -1,10 +1,10 @@
 package io.clusterjar.engine.node;
 
 import io.clusterjar.engine.core.Engine;
-import io.clusterjar.engine.core.NodeEnvironment;
-import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
+import io.clusterjar.engine.site.BackupWriter;
+import io.clusterjar.engine.site.ReservedKeys;
 
 /**
  * A point-in-time RDB that a node writes to a caller's sink while it serves clients. The RDB has no replication ID, so a
@@ -24,6 +24,13 @@ public final class NodeSnapshot {
         this.onWritten = onWritten;
     }
 
+    /** Returns the reason why the data must not become a backup, or an empty string. */
+    public String refusal() {
+        return ReservedKeys.hasUnfinishedRestore(engine.dataset().databases())
+                ? ReservedKeys.UNFINISHED_RESTORE_REASON
+                : "";
+    }
+
     /** Starts the snapshot. Returns false, without any effect, during a load, a paused script or another snapshot. */
     public boolean tryStart() {
         if (writer.task() != null
@@ -31,9 +38,7 @@ public final class NodeSnapshot {
                 || engine.role().isLoading()) {
             return false;
         }
-        NodeEnvironment env = engine.env();
-        RdbInfo info = RdbInfo.of(env.config().profile().version(), env.clock().nowMs(), 0);
-        writer.start(SnapshotWriter.Task.BACKUP, info, sink, onWritten);
+        BackupWriter.start(engine, writer, sink, onWritten);
         return true;
     }
 

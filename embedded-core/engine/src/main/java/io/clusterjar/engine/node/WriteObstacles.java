@@ -65,6 +65,8 @@ public record WriteObstacles(
             case FAILOVER -> "a failover";
             case MIGRATE, SLOT_HANDOFF -> "a migration of keys";
             case SHUTDOWN -> "SHUTDOWN";
+            case BACKUP -> "a backup";
+            case RESTORE -> "a restore";
             case SITE -> null; // the node reports that the cluster is down
         };
     }

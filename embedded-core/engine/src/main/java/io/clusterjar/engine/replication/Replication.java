@@ -33,6 +33,7 @@ import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.SafeLog;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -78,7 +79,7 @@ public final class Replication
     private @Nullable LongSupplier fsyncedOffsetSource;
     private @Nullable LongSupplier minSyncDelaySource;
     private @Nullable ReplicationGuard guard;
-    private @Nullable Function<EngineCall, @Nullable CallOutcome> machineRequests;
+    private final List<Function<EngineCall, @Nullable CallOutcome>> machineRequests = new ArrayList<>();
     private boolean started;
     private String getAckArgument = "*";
     private boolean acksRequested;
@@ -255,14 +256,18 @@ public final class Replication
         return guard;
     }
 
-    public void setMachineRequests(Function<EngineCall, @Nullable CallOutcome> requests) {
-        machineRequests = requests;
+    public void addMachineRequests(Function<EngineCall, @Nullable CallOutcome> requests) {
+        machineRequests.add(requests);
     }
 
     /** Runs a {@code REPLCONF} that is meant for the machine of an edge node, or returns null. */
     @Nullable
     CallOutcome offerToMachine(EngineCall call) {
-        return machineRequests == null ? null : machineRequests.apply(call);
+        CallOutcome outcome = null;
+        for (int i = 0; outcome == null && i < machineRequests.size(); i++) {
+            outcome = machineRequests.get(i).apply(call);
+        }
+        return outcome;
     }
 
     /** Connects a replica that its guard had kept from it. */

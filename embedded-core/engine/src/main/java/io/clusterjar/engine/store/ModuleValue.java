@@ -1,5 +1,7 @@
 package io.clusterjar.engine.store;
 
+import java.util.List;
+
 /**
  * A value of a {@link ModuleType}: the value of a key, or {@linkplain Keyspace#auxiliary auxiliary data}. The engine
  * derives persistence, replication, copies and digests from {@link #save} and {@link ModuleType#load}. Override the
@@ -32,6 +34,24 @@ public abstract non-sealed class ModuleValue extends Value {
      */
     public void rewriteAof(byte[] key, CommandSink out) {
         out.restore(key, this);
+    }
+
+    /**
+     * Returns the commands that create this auxiliary data on a real server that has loaded the keys. Auxiliary data
+     * must override this method. The texts have one character per byte.
+     */
+    public List<List<String>> portableCommands() {
+        throw new IllegalStateException("type=" + typeName() + " must override portableCommands");
+    }
+
+    /** Like {@link #portableCommands}, for the commands that delete this auxiliary data and no key. */
+    public List<List<String>> removalCommands() {
+        throw new IllegalStateException("type=" + typeName() + " must override removalCommands");
+    }
+
+    /** Returns the links that {@link #withoutReferences} drops from the value of a key. */
+    public List<KeyLink> links(byte[] key) {
+        return List.of();
     }
 
     /** Returns an independent copy. The engine also copies values that {@code COPY} refuses. */

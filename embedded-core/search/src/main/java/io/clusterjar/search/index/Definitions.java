@@ -11,6 +11,7 @@ import io.clusterjar.search.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -91,6 +92,37 @@ public final class Definitions extends ModuleValue {
 
     @Override
     public void rewriteAof(byte[] key, CommandSink out) {
+        scanningCommands()
+                .forEach(command ->
+                        out.command(command.stream().map(Bytes::latin1).toArray()));
+    }
+
+    /** Uses only documented commands. Each index scans the keys, as it does after a load. */
+    @Override
+    public List<List<String>> portableCommands() {
+        return scanningCommands().stream()
+                .map(command -> switch (command.get(0)) {
+                    case CREATE ->
+                        join(
+                                List.of("FT.CREATE", command.get(1)),
+                                Objects.requireNonNull(indexes.get(command.get(1)))
+                                        .schema()
+                                        .scanningStatement());
+                    case ALTER -> join(List.of("FT.ALTER"), command.subList(1, command.size()));
+                    default -> command;
+                })
+                .toList();
+    }
+
+    @Override
+    public List<List<String>> removalCommands() {
+        List<List<String>> commands = new ArrayList<>();
+        indexes.keySet().forEach(name -> commands.add(List.of("FT.DROPINDEX", name)));
+        dictionaries.entries().forEach((name, words) -> commands.add(join(List.of("FT.DICTDEL", name), words)));
+        return commands;
+    }
+
+    private List<List<String>> scanningCommands() {
         List<List<String>> commands = commands();
         for (int i = 0; i < commands.size(); i++) {
             List<String> command = new ArrayList<>(commands.get(i));
@@ -99,8 +131,9 @@ public final class Definitions extends ModuleValue {
             if (endsIndex && skipScan >= 0 && !command.get(skipScan + 1).equalsIgnoreCase(SKIP_SCAN)) {
                 command.remove(skipScan); // One scan applies all additions to the keys that the node already has.
             }
-            out.command(command.stream().map(Bytes::latin1).toArray());
+            commands.set(i, command);
         }
+        return commands;
     }
 
     /** Returns the position of {@code SKIPINITIALSCAN} in a command that adds to an index, or -1 for another. */

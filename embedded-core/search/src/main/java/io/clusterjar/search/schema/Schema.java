@@ -29,6 +29,9 @@ public final class Schema {
     private final Set<IndexOption> options = EnumSet.noneOf(IndexOption.class);
     private final Map<String, Field> fieldsByName = new HashMap<>();
     private final List<Field> fields = new ArrayList<>();
+    /** The positions of the option {@code SKIPINITIALSCAN} in the first statement, in descending order. */
+    private final List<Integer> skipScanPositions = new ArrayList<>();
+
     private int textFields;
     private boolean onJson;
     private List<String> prefixes = List.of("");
@@ -69,7 +72,11 @@ public final class Schema {
         this.statements = statements;
         Arguments in = new Arguments(statements.get(0));
         while (!in.accept("SCHEMA")) {
+            int position = statements.get(0).size() - in.rest().size();
             readOption(in);
+            if (statements.get(0).get(position).equalsIgnoreCase(IndexOption.SKIPINITIALSCAN.name())) {
+                skipScanPositions.add(0, position);
+            }
         }
         if (!in.hasNext()) {
             throw new CommandError("Fields arguments are missing");
@@ -183,6 +190,15 @@ public final class Schema {
     /** Returns the arguments that were passed to {@link #parse}, followed by those of each {@link #with}. */
     public List<List<String>> statements() {
         return statements;
+    }
+
+    /** Returns the arguments of an {@code FT.CREATE} that also indexes the existing keys. */
+    public List<String> scanningStatement() {
+        List<String> arguments = new ArrayList<>(statements.get(0));
+        for (int position : skipScanPositions) {
+            arguments.remove(position);
+        }
+        return arguments;
     }
 
     public boolean onJson() {

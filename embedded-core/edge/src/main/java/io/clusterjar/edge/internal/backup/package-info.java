@@ -1,4 +1,4 @@
-/** Backups of a running machine, and their restore before it starts. */
+/** The backups of a machine, their schedule, and their restore before the machine starts. */
 @NullMarked
 package io.clusterjar.edge.internal.backup;
 

@@ -7,6 +7,7 @@ import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import io.clusterjar.edge.internal.monitor.EdgeThread;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.edge.internal.transfer.NodeCalls;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -148,6 +150,15 @@ public final class ClusterMember implements AutoCloseable {
             LossAcceptance.run(settings, own);
         }
         monitor.warn(EdgeEvent.Type.CLUSTER_CHANGED, null, "has given up the data of the unreachable machines");
+    }
+
+    /** Runs a backup or a restore of the site, on the calling thread. It fails once this machine closes. */
+    public <T> T transfer(Function<NodeCalls, T> transfer) {
+        try (NodeAccess own = accesses.get()) {
+            List<Address> seeds =
+                    machine.nodes().stream().map(Server::clientAddress).toList();
+            return transfer.apply(new TransferCalls(own, seeds, machine::isClosed));
+        }
     }
 
     /** Adds or removes a machine from outside the cluster, through the first node of any machine. */

@@ -103,10 +103,7 @@ public final class RdbWriter implements KeyspaceWriter {
 
     @Override
     public void entry(KeyEntry entry) {
-        if (entry.expireAtMs() != KeyEntry.NEVER) {
-            out.raw(RdbFormat.OPCODE_EXPIRETIME_MS);
-            out.longLe(entry.expireAtMs());
-        }
+        writeExpiry(entry.expireAtMs());
         if (idleTimes) {
             out.raw(RdbFormat.OPCODE_IDLE);
             out.length(Math.max(0, nowMs / SECOND_MS - Integer.toUnsignedLong(entry.access())));
@@ -114,14 +111,30 @@ public final class RdbWriter implements KeyspaceWriter {
             out.raw(RdbFormat.OPCODE_FREQ);
             out.raw(LfuCounter.counter(entry.access(), nowMs, decayMinutes));
         }
-        Value value = entry.value();
+        writeValue(entry.key(), entry.value());
+    }
+
+    /** Writes a key without LRU or LFU metadata. */
+    public void entry(byte[] key, Value value, long expireAtMs) {
+        writeExpiry(expireAtMs);
+        writeValue(key, value);
+    }
+
+    private void writeExpiry(long expireAtMs) {
+        if (expireAtMs != KeyEntry.NEVER) {
+            out.raw(RdbFormat.OPCODE_EXPIRETIME_MS);
+            out.longLe(expireAtMs);
+        }
+    }
+
+    private void writeValue(byte[] key, Value value) {
         TypeOps<Value> ops = TypeOps.of(value);
         if (refusesLoss && ops.losesData(value, dialect)) {
-            UnstorableKeyException cause = new UnstorableKeyException(Bytes.text(entry.key()), selected, dialect);
+            UnstorableKeyException cause = new UnstorableKeyException(Bytes.text(key), selected, dialect);
             throw new UncheckedIOException(cause.getMessage(), cause);
         }
         out.raw(ops.rdbType(value, dialect));
-        out.string(entry.key());
+        out.string(key);
         ops.writeRdb(value, dialect, out);
     }
 

@@ -1,0 +1,171 @@
+package io.clusterjar.edge.internal.backup;
+
+import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.machine.Machine;
+import io.clusterjar.edge.internal.monitor.EdgeThread;
+import io.clusterjar.edge.internal.monitor.Impact;
+import io.clusterjar.runtime.os.ConfigFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the scheduled backups of a machine on a thread of its own. It reads the wall clock only at the start and for
+ * the names of files. Thread-safe.
+ */
+public final class BackupScheduler implements AutoCloseable {
+    /** The longest wait at the start for a machine that is not ready, such as one whose site is forming. */
+    private static final Duration START_WAIT = Duration.ofMinutes(1);
+
+    private static final Duration START_POLL = Duration.ofMillis(250);
+
+    /** The first delay after a failure. It doubles, up to the interval. */
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(30);
+
+    /** A backup is overdue once it is late by the interval, but by at least and at most these times. */
+    private static final Duration MIN_LATENESS = Duration.ofMinutes(2);
+
+    private static final Duration MAX_LATENESS = Duration.ofHours(1);
+
+    /** The longest wait for a backup that is blocked, as on a network file system that does not answer. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
+
+    private final Machine machine;
+    private final BackupSchedule schedule;
+    private final Consumer<Path> writer;
+    private final EdgeThread thread;
+    private volatile boolean closed;
+    private volatile long dueNs = System.nanoTime();
+    private volatile @Nullable String failure;
+
+    private BackupScheduler(Machine machine, BackupSchedule schedule, Consumer<Path> writer) {
+        this.machine = machine;
+        this.schedule = schedule;
+        this.writer = writer;
+        thread = machine.monitor().newThread("clusterjar-" + machine.name() + "-backup", this::run);
+    }
+
+    /**
+     * Starts the schedule, which ends when the machine closes.
+     *
+     * @param writer writes a verified backup to a file, or throws
+     */
+    public static BackupScheduler start(Machine machine, BackupSchedule schedule, Consumer<Path> writer) {
+        Backup.requireOutsideNodes(
+                machine, schedule.directory().resolve("backup.rdb"), "The backup directory " + schedule.directory());
+        BackupScheduler scheduler = machine.closeLater(new BackupScheduler(machine, schedule, writer));
+        machine.monitor().addReasons(Impact.DEGRADED, () -> scheduler.problems(System.nanoTime()));
+        scheduler.thread.start();
+        return scheduler;
+    }
+
+    List<String> problems(long nowNs) {
+        String failed = failure;
+        Duration late = Duration.ofNanos(nowNs - dueNs);
+        if (failed != null) {
+            return List.of(failed);
+        } else if (late.compareTo(MIN_LATENESS) > 0 && late.compareTo(min(schedule.interval(), MAX_LATENESS)) > 0) {
+            return List.of("the scheduled backup is overdue by " + late.toMinutes() + " minutes");
+        }
+        return List.of();
+    }
+
+    private static Duration min(Duration first, Duration second) {
+        return first.compareTo(second) < 0 ? first : second;
+    }
+
+    private void run() throws InterruptedException {
+        try {
+            repeat();
+        } catch (InterruptedException e) {
+            if (!closed) {
+                throw e;
+            }
+        }
+    }
+
+    private void repeat() throws InterruptedException {
+        BackupFiles files = null;
+        Duration retry = FIRST_RETRY;
+        while (!closed) {
+            try {
+                if (files == null) {
+                    files = resume();
+                }
+                waitUntil(dueNs);
+                backUp(files);
+                retry = FIRST_RETRY;
+            } catch (IOException | RuntimeException e) {
+                thread.onHandled(e);
+                report("the scheduled backup failed: ", e);
+                retry = min(retry, schedule.interval());
+                waitUntil(System.nanoTime() + retry.toNanos());
+                retry = retry.multipliedBy(2);
+            }
+        }
+    }
+
+    /** Continues the interval of the last run. */
+    private BackupFiles resume() throws IOException, InterruptedException {
+        BackupFiles files = new BackupFiles(machine.settings().directory(), schedule.directory());
+        dueNs = System.nanoTime()
+                + schedule.delayAfter(files.lastTime(), Instant.now()).toNanos();
+        failure = null;
+        long endNs = System.nanoTime() + START_WAIT.toNanos();
+        while (!machine.monitor().health().isReady() && endNs - System.nanoTime() > 0) {
+            waitUntil(System.nanoTime() + START_POLL.toNanos());
+        }
+        return files;
+    }
+
+    private void backUp(BackupFiles files) throws IOException {
+        long startNs = System.nanoTime();
+        Path file = files.add(Instant.now(), writer);
+        long intervalNs = schedule.interval().toNanos();
+        // After a backup that took longer than the interval, the nodes get time for their AOF rewrites.
+        dueNs = Math.max(startNs + intervalNs - System.nanoTime(), intervalNs / 2) + System.nanoTime();
+        try {
+            files.prune(schedule.keep());
+            failure = null;
+        } catch (IOException | UncheckedIOException e) {
+            report("the scheduled backup cannot delete an old file: ", e);
+        }
+        machine.monitor().info(EdgeEvent.Type.BACKUP, null, "wrote a backup to " + file);
+    }
+
+    private void report(String subject, Exception cause) {
+        if (!closed) {
+            String text = subject
+                    + (cause instanceof IOException io
+                            ? schedule.directory() + ": " + ConfigFiles.reason(io)
+                            : cause.getMessage());
+            failure = text;
+            machine.monitor().warn(EdgeEvent.Type.BACKUP, null, text);
+        }
+    }
+
+    private void waitUntil(long timeNs) throws InterruptedException {
+        while (!closed && timeNs - System.nanoTime() > 0) {
+            EdgeThread.park(timeNs - System.nanoTime());
+        }
+        if (closed) {
+            throw new InterruptedException();
+        }
+    }
+
+    /** Cancels a running backup, and ends the thread. */
+    @Override
+    public void close() {
+        closed = true;
+        thread.interrupt();
+        if (!thread.join(CLOSE_TIMEOUT)) {
+            machine.monitor()
+                    .warn(EdgeEvent.Type.BACKUP, null, "closes while a backup is blocked in " + schedule.directory());
+        }
+    }
+}

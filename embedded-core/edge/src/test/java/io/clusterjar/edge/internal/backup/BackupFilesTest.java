@@ -1,0 +1,102 @@
+package io.clusterjar.edge.internal.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupFilesTest {
+    private static final Instant NOW = Instant.parse("2026-01-31T02:00:00Z");
+
+    @TempDir
+    Path data;
+
+    @TempDir
+    Path backups;
+
+    private static void write(Path file) {
+        assertThatCode(() -> {
+                    Files.createDirectories(file.getParent());
+                    Files.writeString(file, "data");
+                })
+                .doesNotThrowAnyException();
+    }
+
+    private List<Path> list() throws IOException {
+        try (Stream<Path> files = Files.list(backups)) {
+            return files.toList();
+        }
+    }
+
+    @Test
+    void shouldContinueTheFilesOfTheFirstFormat() throws IOException {
+        Files.writeString(data.resolve("backup-id"), "1 3fa94c1e\n");
+        write(backups.resolve("backup-3fa94c1e-000012-20260130T020000Z.rdb"));
+        write(backups.resolve("temp-backup-3fa94c1e-unfinished/temp-left-by-a-kill.rdb"));
+        BackupFiles files = new BackupFiles(data, backups);
+
+        assertThat(files.lastTime()).isEqualTo("2026-01-30T02:00:00Z");
+        files.add(NOW, BackupFilesTest::write);
+        files.prune(1);
+
+        assertThat(list()).containsExactly(backups.resolve("backup-3fa94c1e-000013-20260131T020000Z.rdb"));
+    }
+
+    @Test
+    void shouldKeepTheLastFilesWhenTheClockHasStepped() throws IOException {
+        BackupFiles files = new BackupFiles(data, backups);
+        files.add(NOW.plus(Duration.ofDays(9000)), BackupFilesTest::write);
+        Path second = files.add(NOW, BackupFilesTest::write);
+        Path third = files.add(Instant.EPOCH, BackupFilesTest::write);
+
+        files.prune(2);
+
+        assertThat(list()).containsExactlyInAnyOrder(second, third);
+    }
+
+    @Test
+    void shouldDeleteOnlyItsOwnFiles(@TempDir Path otherData) throws IOException {
+        Path foreign = new BackupFiles(otherData, backups).add(NOW, BackupFilesTest::write);
+        BackupFiles files = new BackupFiles(data, backups);
+        Path copy = Files.copy(files.add(NOW, BackupFilesTest::write), backups.resolve("backup-before-upgrade.rdb"));
+        Path last = new BackupFiles(data, backups).add(NOW, BackupFilesTest::write);
+
+        files.prune(1);
+
+        assertThat(list()).containsExactlyInAnyOrder(foreign, copy, last);
+    }
+
+    @Test
+    void shouldLeaveOnlyTheGoodFilesWhenABackupFails() throws IOException {
+        BackupFiles files = new BackupFiles(data, backups);
+        Path good = files.add(NOW, BackupFilesTest::write);
+
+        assertThatThrownBy(() -> files.add(NOW, file -> {
+                    write(file);
+                    throw new IllegalStateException("full");
+                }))
+                .hasMessage("full");
+
+        assertThat(list()).containsExactly(good);
+    }
+
+    @Test
+    void shouldContinueTheIntervalUnlessTheClockIsBeforeTheLastBackup() {
+        BackupSchedule schedule = new BackupSchedule(backups, Duration.ofHours(6), 1);
+
+        assertThat(schedule.delayAfter(null, NOW)).isZero();
+        assertThat(schedule.delayAfter(NOW.minus(Duration.ofHours(2)), NOW)).hasHours(4);
+        assertThat(schedule.delayAfter(NOW.minus(Duration.ofHours(7)), NOW)).hasHours(-1);
+        assertThat(schedule.delayAfter(Instant.MIN, NOW)).hasHours(-6);
+        assertThat(schedule.delayAfter(NOW.plus(Duration.ofDays(400)), NOW)).isZero();
+    }
+}
