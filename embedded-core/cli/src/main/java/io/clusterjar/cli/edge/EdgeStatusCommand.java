@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         abbreviateSynopsis = true,
         description = {
             "Show the health of a running machine, or of all machines in its site.",
-            "It lists the role and the lag of each copy, and waits at most 10s."
+            "It lists the role and the lag of each copy, and waits at most 20s."
         },
         footer = {
             "",

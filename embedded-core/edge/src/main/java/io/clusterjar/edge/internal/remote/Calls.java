@@ -4,6 +4,7 @@ import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.internal.client.SocketConnection;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -77,6 +78,8 @@ final class Calls implements AutoCloseable {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownHostException unknown) {
                 throw new IOException("the name does not resolve", unknown);
+            } else if (e.getCause() instanceof EOFException end && options.tls() == null) {
+                throw new IOException(end.getMessage() + ". The machine may require TLS", end);
             }
             throw e.getCause() instanceof IOException failure
                     ? failure

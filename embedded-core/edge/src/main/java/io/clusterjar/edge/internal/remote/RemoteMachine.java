@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /** A running machine, reached over its Redis port. Every call has a deadline. Thread-safe. */
 public final class RemoteMachine {
-    /** The time that a machine has to accept a login and to report its status. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** The time for the first connection. The first TLS handshake of a JVM can take seconds on a small computer. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final UpstreamSettings login;
     private final Duration timeout;

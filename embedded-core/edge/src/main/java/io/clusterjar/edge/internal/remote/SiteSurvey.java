@@ -23,6 +23,9 @@ final class SiteSurvey {
     /** Leaves room for the peers of one site and as many other members. */
     private static final int MAX_ADDRESSES = 2 * ClusterSettings.MAX_MACHINES;
 
+    /** The time for the second round, in which the JVM is warm. */
+    private static final Duration SITE_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Comparator<Address> ORDER =
             Comparator.comparing(Address::host).thenComparingInt(Address::port);
 
@@ -30,14 +33,15 @@ final class SiteSurvey {
     private final Duration timeout;
     private final List<Answer> answers = new ArrayList<>();
 
-    /** Creates a survey whose two rounds each take at most {@code timeout}. */
+    /** Creates a survey that waits at most {@code timeout} for the first machine. */
     SiteSurvey(UpstreamSettings login, Duration timeout) {
         this.login = login;
         this.timeout = timeout;
     }
 
     SiteStatus run() {
-        Answer member = ask(List.of(new Address(login.host(), login.port())), 1).get(0);
+        Answer member = ask(List.of(new Address(login.host(), login.port())), 1, timeout)
+                .get(0);
         MachineStatus status = member.status();
         if (status == null || status.peers().isEmpty()) {
             answers.add(member);
@@ -68,7 +72,7 @@ final class SiteSurvey {
                         addresses.add(node);
                     }
                 });
-        List<Answer> all = new ArrayList<>(ask(addresses, nodeCount));
+        List<Answer> all = new ArrayList<>(ask(addresses, nodeCount, SITE_TIMEOUT));
         String ownId = status.nodes().get(0).id();
         if (all.stream().noneMatch(answer -> answer.hasNode(ownId))) { // as when a tunnel reaches only the member
             all.removeIf(answer -> answer.status() == null
@@ -114,8 +118,8 @@ final class SiteSurvey {
         }
     }
 
-    private List<Answer> ask(List<Address> machines, int nodeCount) {
-        try (Calls calls = new Calls(login, timeout)) {
+    private List<Answer> ask(List<Address> machines, int nodeCount, Duration limit) {
+        try (Calls calls = new Calls(login, limit)) {
             List<Future<Answer>> pending = machines.stream()
                     .map(machine -> calls.start(() -> Answer.ask(calls, machine, nodeCount)))
                     .toList();
