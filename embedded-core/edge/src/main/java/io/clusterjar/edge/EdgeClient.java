@@ -1,5 +1,10 @@
 package io.clusterjar.edge;
 
+import java.util.Map;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.site.EventKeys;
+import io.clusterjar.edge.internal.outbox.OutboxService;
+import io.clusterjar.edge.internal.outbox.KeyEvent;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.RedisErrorException;
@@ -88,8 +93,33 @@ public final class EdgeClient {
     }
 
     /**
-     * Executes a command on the master of its first key. A command without a key, such as {@code SCAN}, runs on one node
-     * of this machine, if possible a master.
+     * Returns a client that queues an event in the {@link Outbox} with each command that changes data. The change and
+     * the event are stored, replicated and lost together. A command that changes nothing, such as a failed {@code SET ..
+     * NX}, queues nothing. A script that has written queues the event, even if it then fails.
+     *
+     * <pre>{@code
+     * edge.client().waitingForMajority().withEvent(Map.of("sold", "tea")).execute("DECR", "stock:tea");
+     * }</pre>
+     *
+     * <p>The command must have a key, and every machine of a site must have the outbox. At the outbox's limit, the
+     * command throws {@link OutboxFullException}, and has changed nothing.
+     *
+     * @param event as for {@link Outbox#add}
+     * @since 0.2.0
+     */
+    public EdgeClient withEvent(Map<String, String> event) {
+        List<byte[]> fields = Outbox.fields(event, Bytes::utf8);
+        OutboxService.check(fields);
+        return new EdgeClient(sessions, options.withEvent(() -> KeyEvent.encode(fields)));
+    }
+
+    /**
+     * Executes a command on the master of its first key.
+     *
+     * <p>In a site, {@code KEYS}, {@code SCAN}, {@code RANDOMKEY}, {@code DBSIZE}, {@code FLUSHALL}, {@code FLUSHDB},
+     * {@code SCRIPT LOAD}, {@code EXISTS} and {@code FLUSH}, and the writes of {@code FUNCTION} and Search cover all
+     * shards, one after another. They wait until every master serves and no slot is moving. After a failover or a resize,
+     * a {@code SCAN} starts again. Any other command without a key runs on one node of this machine, if possible a master.
      *
      * @param words the command and its arguments
      * @return a {@code String}, {@code Long}, {@code List} or null
@@ -154,7 +184,11 @@ public final class EdgeClient {
 
     private RespValue run(byte[][] command) {
         try {
-            return sessions.execute(command, options);
+            RespValue reply = sessions.execute(command, options);
+            if (reply instanceof RespValue.ErrorReply error && error.code().equals(EventKeys.FULL)) {
+                throw new OutboxFullException(error.text().substring(EventKeys.FULL.length()).strip());
+            }
+            return reply;
         } catch (IOException e) {
             throw new UnconfirmedWriteException(e.getMessage(), e);
         }

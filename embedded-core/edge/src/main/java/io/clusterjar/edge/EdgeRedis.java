@@ -38,11 +38,12 @@ public final class EdgeRedis implements AutoCloseable {
         this.machine = machine;
         try {
             machine.startMonitoring();
-            client = new EdgeClient(
+            SessionPool sessions =
                     machine.closeLater(new SessionPool(machine.name(), machine.nodes(), error -> machine.monitor()
                             .liveness()
-                            .checkLinkage("the client", error))));
-            outbox = outboxSettings == null ? null : new Outbox(OutboxService.start(machine, outboxSettings));
+                            .checkLinkage("the client", error)));
+            client = new EdgeClient(sessions);
+            outbox = outboxSettings == null ? null : new Outbox(OutboxService.start(machine, outboxSettings), sessions);
         } catch (RuntimeException | Error e) {
             machine.closeAfter(e);
             throw e;

@@ -1,5 +1,6 @@
 package io.clusterjar.edge;
 
+import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.engine.util.Bytes;
@@ -20,11 +21,11 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>The events are stored in the subdirectory {@code outbox}, apart from the machine's data. An event is therefore
- * not atomic with a write to that data, and is not part of a backup. The central server assigns the stream IDs, so add
- * a field if you need the time of an event.
+ * <p>{@link #add} stores an event in the subdirectory {@code outbox}, apart from the machine's data. For an event that is
+ * atomic with a write, and has the same copies, use {@link EdgeClient#withEvent}. No event is part of a backup. The
+ * central server assigns the stream IDs, so add a field if you need the time of an event.
  *
- * <p>Each start has a random sender ID. The central server records each sender's progress in the hash
+ * <p>For {@link #add}, each start has a random sender ID. The central server records each sender's progress in the hash
  * <code>{STREAM}:outbox</code>, or {@code STREAM:outbox} if the name has a hash tag, atomically with the events. The
  * hash keeps the 10,000 most recent senders. This has the following limits:
  *
@@ -43,8 +44,10 @@ import java.util.function.Function;
  */
 public final class Outbox {
     private final OutboxService service;
+    private final SessionPool sessions;
 
-    Outbox(OutboxService service) {
+    Outbox(OutboxService service, SessionPool sessions) {
+        this.sessions = sessions;
         this.service = service;
     }
 
@@ -66,7 +69,7 @@ public final class Outbox {
         service.add(fields(event, Function.identity()));
     }
 
-    private static <V> List<byte[]> fields(Map<String, V> event, Function<V, byte[]> encoder) {
+    static <V> List<byte[]> fields(Map<String, V> event, Function<V, byte[]> encoder) {
         List<byte[]> fields = new ArrayList<>();
         Objects.requireNonNull(event, "event").forEach((name, value) -> {
             fields.add(Bytes.utf8(Objects.requireNonNull(name, "event has a null field name")));
@@ -75,7 +78,10 @@ public final class Outbox {
         return fields;
     }
 
-    /** Returns the number of events that wait for delivery. It does not block. */
+    /**
+     * Returns the number of events that wait for delivery. It does not block. It includes the events of {@link
+     * EdgeClient#withEvent} on this machine's masters, as counted before the last attempt to deliver them.
+     */
     public long pending() {
         return service.pending();
     }
@@ -87,12 +93,13 @@ public final class Outbox {
 
     /**
      * Waits until the events that were added before this call have been delivered. {@link EdgeRedis#close()} does not
-     * wait: the next start delivers what is left.
+     * wait: the next start delivers what is left. With {@link EdgeClient#withEvent}, it waits until no master has such an
+     * event, so stop the writers first.
      *
      * @return false if the timeout elapsed or the outbox was closed first, or if it has found its files damaged meanwhile
      */
     public boolean awaitDelivery(Duration timeout) throws InterruptedException {
-        return service.awaitDelivery(Objects.requireNonNull(timeout, "timeout"));
+        return service.awaitDelivery(Objects.requireNonNull(timeout, "timeout"), sessions);
     }
 
     OutboxService service() {

@@ -10,6 +10,7 @@ import static io.clusterjar.edge.OutboxFixture.received;
 import static io.clusterjar.edge.OutboxFixture.upstream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -168,6 +169,32 @@ class OutboxCentralTest {
                 deliver(edge, 6, 9);
             }
             assertThat(received(other)).isEqualTo(range(0, 9));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldDeliverAfterARestartWhenTheConfiguredNodeIsGone() throws InterruptedException {
+        try (EmbeddedCluster central =
+                EmbeddedCluster.builder().masters(3).replicas(1).start()) {
+            ClusterNode configured = central.replicas().get(0);
+            EdgeRedisBuilder builder = fixture.machine(directory, upstream(configured));
+            try (EdgeRedis edge = builder.start()) {
+                ClusterNode storage = edge.outbox().service().node();
+                central.await()
+                        .until(
+                                "the nodes are stored before the first event",
+                                () -> storage.execute("HGET", "outbox:state", "central-nodes") != null);
+            }
+            configured.stop();
+
+            try (EdgeRedis edge = builder.start()) {
+                deliver(edge, 0, 2);
+                edge.client().withEvent(Map.of("n", "2")).incr("sales");
+                drain(edge);
+            }
+
+            assertThat(received(central.masterOf(STREAM))).isEqualTo(range(0, 3));
         }
     }
 

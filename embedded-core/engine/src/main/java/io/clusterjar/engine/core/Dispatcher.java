@@ -52,6 +52,9 @@ public final class Dispatcher {
     /** Null unless a test uses request faults. */
     private @Nullable RequestInterceptor interceptor;
 
+    /** Null unless this is an edge node. */
+    private FollowUp.@Nullable Source followUps;
+
     /** True while the running transaction or script has only read. */
     private boolean unitReadOnly;
 
@@ -103,6 +106,10 @@ public final class Dispatcher {
         } else if (!rules.rules().isEmpty()) {
             interceptor = new RequestInterceptor(env, dataset, this, blockedClients, rules);
         }
+    }
+
+    public void setFollowUps(FollowUp.Source source) {
+        followUps = source;
     }
 
     /** Starts recording client requests. */
@@ -187,6 +194,9 @@ public final class Dispatcher {
             }
             outOfMemory = true;
         }
+        if (command == null && !outOfMemory && followUps != null && unwrap(followUps, client, args)) {
+            return;
+        }
         if (command == null && isAttack(args)) {
             env.log()
                     .fault("Possible SECURITY ATTACK detected. Client " + client.remoteAddress()
@@ -227,6 +237,25 @@ public final class Dispatcher {
         if (outer == null && depth == 0) {
             blockedClients.serve();
         }
+    }
+
+    /** Runs or rejects a request that wraps another. Returns false for any other request. */
+    private boolean unwrap(FollowUp.Source source, Connection client, Args args) {
+        FollowUp followUp;
+        try {
+            followUp = client.requiresAuth() ? null : source.unwrap(client, args);
+        } catch (CommandError e) {
+            int start = client.out.length();
+            client.mutedFromBytes = start;
+            reject(client, null, Rejection.of(e.text()));
+            finish(client, null, args, start, false);
+            return true;
+        }
+        if (followUp != null) {
+            client.session.followUp = followUp;
+            process(client, followUp.request, false);
+        }
+        return followUp != null;
     }
 
     /** Retries a blocked command. */
@@ -357,6 +386,9 @@ public final class Dispatcher {
         boolean ended;
         try {
             ended = step.getAsBoolean();
+            if (ended) {
+                FollowUp.run(this, client);
+            }
         } finally {
             depth = 0;
             execution.running = null;
@@ -482,6 +514,9 @@ public final class Dispatcher {
         if (writes) {
             progress.markApplied();
         }
+        if (followUps != null) {
+            followUp(call, outermost && outcome != Outcomes.WAITING);
+        }
         execution.lastCallNs = env.clock().monotonicNs();
         long spentNs = execution.lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
         BlockingState state = request.client().blocking;
@@ -510,6 +545,21 @@ public final class Dispatcher {
         }
         propagate(call, outermost);
         return outcome;
+    }
+
+    private void followUp(EngineCall call, boolean endsUnit) {
+        Connection client = call.request().client();
+        if (call.hasChangedData()) {
+            FollowUp.onChange(client);
+        }
+        if (endsUnit) {
+            depth++;
+            try {
+                FollowUp.run(this, client);
+            } finally {
+                depth--;
+            }
+        }
     }
 
     private static boolean runsNestedCommands(Command command) {
@@ -632,6 +682,7 @@ public final class Dispatcher {
         } finally {
             depth--;
         }
+        followUp(call, true);
         propagate(call, true); // a lookup may have expired keys
     }
 

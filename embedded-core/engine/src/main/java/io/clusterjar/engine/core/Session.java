@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The connection state that a caller sets with commands and that {@code RESET} clears. */
 public final class Session {
+    /** The write that joins the current request. */
+    @Nullable
+    FollowUp followUp;
+
     private static final String CLIENT_PREFIX = "client|";
 
     final Transaction transaction = new Transaction();
@@ -171,6 +175,7 @@ public final class Session {
             asking &= command != null && command.trait == CommandTrait.ASKING;
             caching &= command != null && command.name().startsWith(CLIENT_PREFIX);
         }
+        followUp = null;
         replies.endOfCommand();
     }
 

@@ -20,6 +20,7 @@ public final class MachineGuard implements ReplicationGuard {
     private final AppendOnlyFile aof;
     private final Replication replication;
     private final Confirmations confirmations;
+    private final EventKeys events;
 
     public MachineGuard(Engine engine, Replication replication, AppendOnlyFile aof) {
         memory = engine.env().memory();
@@ -27,18 +28,23 @@ public final class MachineGuard implements ReplicationGuard {
         this.aof = aof;
         this.replication = replication;
         confirmations = new Confirmations(engine, replication, aof, null);
+        events = new EventKeys(engine, replication::isLoading);
     }
 
     @Override
     public @Nullable CallOutcome run(EngineCall call) {
-        if (call.args().count() != 3
-                || !call.args().is(1, SiteRequest.OPTION)
-                || !call.args().text(2).startsWith(CONFIRM)) {
+        String request = call.args().count() == 3 && call.args().is(1, SiteRequest.OPTION) ? call.args().text(2) : "";
+        if (request.equals(SiteRequest.EVENTS.name())) {
+            if (replication.isLoading()) {
+                throw new CommandError("LOADING Redis is loading the dataset in memory");
+            }
+            return call.reply().status(events.backlog().toString());
+        } else if (!request.startsWith(CONFIRM)) {
             return null;
         }
         try {
             return confirmations.confirm(
-                    call, Long.parseLong(call.args().text(2).substring(CONFIRM.length())));
+                    call, Long.parseLong(request.substring(CONFIRM.length())));
         } catch (NumberFormatException e) {
             throw CommandError.syntax();
         }

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.site;
 
+import java.util.Arrays;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.ClusterGuard;
 import io.clusterjar.engine.cluster.gossip.ClaimRules;
@@ -35,6 +36,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     private final BooleanSupplier blocked;
     private final SlotOwner slots;
     private final SlotRequests slotRequests;
+    private final EventKeys events;
     private boolean started;
     private boolean held = true;
     private boolean wasReplica;
@@ -57,6 +59,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         confirmations = new Confirmations(engine, replication, aof, master);
         serving = new ServingCheck(engine.conditions(), engine.execution().pauses());
         slots = new SlotOwner(engine, cluster, copy, master);
+        events = new EventKeys(engine, this::generation);
         slotRequests =
                 new SlotRequests(engine, cluster, replication, aof, scripts, copy, master, slots, new SlotRole());
         replication.commands().expectMasterId(() -> {
@@ -67,6 +70,11 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
 
     private KnownNode myself() {
         return cluster.state().myself();
+    }
+
+    /** Returns a value that changes with each term and each stage of a slot move. */
+    private Object generation() {
+        return Arrays.asList(master.ballot(), slots.record());
     }
 
     private boolean isLeading() {
@@ -266,6 +274,9 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             }
             case CONFIRM -> {
                 return confirmations.confirm(call, Long.parseLong(arguments.get(0)));
+            }
+            case EVENTS -> {
+                return call.reply().status(events.backlog().toString());
             }
             case RELEASE -> {
                 held = false;

@@ -15,6 +15,8 @@ public enum SiteRequest {
     FOLLOW,
     /** {@code TIMEOUT_MS}: waits until a majority of the copies has fsynced the connection's previous command. */
     CONFIRM,
+    /** Returns an {@link EventBacklog}. */
+    EVENTS,
     /** Lets a node take part after a restart. */
     RELEASE,
     /** {@code IDS}: names the members whose disks are gone. */

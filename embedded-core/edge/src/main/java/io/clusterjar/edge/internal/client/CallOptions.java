@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.client;
 
+import java.util.function.Supplier;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.site.SiteRequest;
@@ -13,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param replicas the replicas that must receive a write or, with {@code fsync}, store it
  * @param majority true if a majority of the copies must store it too
+ * @param event returns a new stored event for each write, or is null
  */
-public record CallOptions(Duration timeout, int replicas, boolean fsync, boolean majority) {
-    public static final CallOptions DEFAULT = new CallOptions(Duration.ofSeconds(30), 0, false, false);
+public record CallOptions(Duration timeout, int replicas, boolean fsync, boolean majority, @Nullable Supplier<byte[]> event) {
+    public static final CallOptions DEFAULT = new CallOptions(Duration.ofSeconds(30), 0, false, false, null);
 
     public CallOptions {
         if (majority && replicas > 0) {
@@ -30,22 +32,26 @@ public record CallOptions(Duration timeout, int replicas, boolean fsync, boolean
         if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.compareTo(Duration.ofDays(1)) > 0) {
             throw new IllegalArgumentException("timeout=" + limit + " must be between 1 millisecond and 1 day");
         }
-        return new CallOptions(limit, replicas, fsync, majority);
+        return new CallOptions(limit, replicas, fsync, majority, event);
     }
 
     public CallOptions withReplicas(int count) {
         if (count < 0) {
             throw new IllegalArgumentException("replicas=" + count + " must not be negative");
         }
-        return new CallOptions(timeout, count, fsync, majority);
+        return new CallOptions(timeout, count, fsync, majority, event);
     }
 
     public CallOptions withFsync() {
-        return new CallOptions(timeout, replicas, true, majority);
+        return new CallOptions(timeout, replicas, true, majority, event);
     }
 
     public CallOptions withMajority() {
-        return new CallOptions(timeout, replicas, fsync, true);
+        return new CallOptions(timeout, replicas, fsync, true, event);
+    }
+
+    public CallOptions withEvent(Supplier<byte[]> entries) {
+        return new CallOptions(timeout, replicas, fsync, majority, entries);
     }
 
     boolean waits() {

@@ -76,7 +76,8 @@ final class Connections implements Transport<Target> {
         }
     }
 
-    private Reply exchange(Target target, byte[][] command, @Nullable CallOptions waitFor) throws IOException {
+    /** Sends a command to one node, and waits for the acknowledgements of {@code waitFor} unless that is null. */
+    Reply exchange(Target target, byte[][] command, @Nullable CallOptions waitFor) throws IOException {
         return target instanceof Target.Local node
                 ? callLocal(node, command, waitFor)
                 : callRemote((Target.Remote) target, command, waitFor);

@@ -15,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class LocalNodes {
     private final NodeRuntime runtime;
     private final List<Target.Local> nodes = new ArrayList<>();
+    private final boolean clustered;
 
     LocalNodes(NodeRuntime runtime, List<Server> servers) {
         this.runtime = runtime;
+        clustered = servers.get(0).deployment().topology().isCluster();
         for (Server server : servers) {
             nodes.add(new Target.Local(server.managedNode()));
         }
@@ -25,6 +27,10 @@ final class LocalNodes {
 
     Target.Local first() {
         return nodes.get(0);
+    }
+
+    boolean isClustered() {
+        return clustered;
     }
 
     boolean isSingle() {

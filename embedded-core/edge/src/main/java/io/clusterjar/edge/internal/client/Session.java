@@ -1,5 +1,7 @@
 package io.clusterjar.edge.internal.client;
 
+import java.util.Objects;
+import io.clusterjar.engine.site.EventKeys;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.protocol.RespValue;
@@ -38,6 +40,7 @@ final class Session {
     private final RequestClassifier classifier;
     private final Connections connections;
     private final RoutingClient<Target> router;
+    private final AllShards allShards;
 
     Session(Runnable checkOpen, LocalNodes nodes, Waits waits, RequestClassifier classifier, Connections connections) {
         this.checkOpen = checkOpen;
@@ -46,6 +49,7 @@ final class Session {
         this.classifier = classifier;
         this.connections = connections;
         this.router = new RoutingClient<>(POLICY, connections);
+        allShards = new AllShards(nodes, connections);
     }
 
     /** Implements {@link SessionPool#execute}, within {@code limit} of the timeout. */
@@ -53,15 +57,25 @@ final class Session {
         requireSupported(command);
         int slot = classifier.slotOf(command);
         long deadlineNs = waits.nowNs() + limit.toNanos();
-        connections.begin(slot, limit, deadlineNs, options.waits() && classifier.mayWrite() ? options : null);
+        CallOptions waitFor = options.waits() && classifier.mayWrite() ? options : null;
+        byte[][] request = options.event() == null || classifier.isReadOnly() ? command : withEvent(command, options);
+        SiteCommand kind =
+                slot == SlotMap.NO_SLOT && nodes.isClustered() ? SiteCommand.of(command, classifier.mayWrite()) : null;
+        connections.begin(slot, limit, deadlineNs, waitFor);
         long delayNs = FIRST_DELAY_NS;
         for (int attempt = 0; ; attempt++) {
             String problem;
             IOException cause = null;
             try {
+                if (kind != null) {
+                    return allShards.attempt(kind, command, waitFor);
+                }
                 Route<Target> route = router.route(slot, firstTarget(slot, attempt));
-                Reply reply = router.execute(route, command);
-                if (!isTransient(reply)) {
+                Reply reply = router.execute(route, request);
+                if (reply.isError() && reply.text().matches("(?s)ERR unknown command ." + EventKeys.COMMAND + ".*")) {
+                    throw new ClusterjarException("The master " + route.node() + " has no outbox, so " + name(command)
+                            + " has changed nothing. Every machine needs outbox(..), and this version of clusterjar");
+                } else if (!isTransient(reply)) {
                     return reply.value();
                 }
                 problem = route.node() + " replied " + reply.readableText();
@@ -82,6 +96,18 @@ final class Session {
             }
             delayNs = Math.min(2 * delayNs, MAX_DELAY_NS);
         }
+    }
+
+    private byte[][] withEvent(byte[][] command, CallOptions options) {
+        if (classifier.slotOf(command) == SlotMap.NO_SLOT) {
+            throw new IllegalArgumentException(
+                    "words[0]=" + name(command) + " has no key here, and an event is stored beside the first key");
+        }
+        byte[][] request = new byte[command.length + 2][];
+        request[0] = Bytes.latin1(EventKeys.COMMAND);
+        request[1] = Objects.requireNonNull(options.event()).get();
+        System.arraycopy(command, 0, request, 2, command.length);
+        return request;
     }
 
     private void requireSupported(byte[][] command) {
@@ -117,7 +143,7 @@ final class Session {
         return seeds.isEmpty() ? nodes.first() : seeds.get(attempt % seeds.size());
     }
 
-    private static boolean isTransient(Reply reply) {
+    static boolean isTransient(Reply reply) {
         return reply.isError() && TRANSIENT_ERRORS.stream().anyMatch(reply.text()::startsWith);
     }
 

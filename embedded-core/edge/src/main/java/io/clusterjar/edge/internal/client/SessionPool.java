@@ -41,6 +41,7 @@ public final class SessionPool implements AutoCloseable {
     private final Deque<Session> idle = new ArrayDeque<>();
 
     private volatile boolean closed;
+    private volatile boolean hasSentEvents;
 
     /** Creates the client of a machine. The first of its nodes must be running. */
     public SessionPool(String machine, List<Server> servers) {
@@ -66,6 +67,9 @@ public final class SessionPool implements AutoCloseable {
      * @throws ClusterjarException if the command has changed nothing
      */
     public RespValue execute(byte[][] command, CallOptions options) throws IOException {
+        if (options.event() != null) {
+            hasSentEvents = true;
+        }
         try {
             return firstPermit.tryAcquire() ? executeInFirst(command, options) : executeInOther(command, options);
         } catch (InterruptedException e) {
@@ -75,6 +79,11 @@ public final class SessionPool implements AutoCloseable {
             onUnusableClass.accept(e);
             throw e;
         }
+    }
+
+    /** Returns true once a command has carried an event. */
+    public boolean hasSentEvents() {
+        return hasSentEvents;
     }
 
     private RespValue executeInFirst(byte[][] command, CallOptions options) throws IOException, InterruptedException {

@@ -30,17 +30,15 @@ final class CentralConnections extends SocketTransport<Address> {
 
     private final NameResolver names;
     private final UpstreamSettings central;
-    private final Address configured;
+    private final CentralNodes nodes;
     private final Map<Address, SocketConnection> latest = new ConcurrentHashMap<>();
-    private List<Address> seeds;
     private volatile boolean aborted;
 
-    CentralConnections(UpstreamSettings central, NameResolver names) {
+    CentralConnections(UpstreamSettings central, CentralNodes nodes, NameResolver names) {
+        this.nodes = nodes;
         this.names = names;
         this.central = central;
         central.options(SILENCE_MS, MAX_REPLY_BYTES); // a bad TLS file fails the start
-        configured = new Address(central.host(), central.port());
-        seeds = List.of(configured);
     }
 
     @Override
@@ -67,23 +65,21 @@ final class CentralConnections extends SocketTransport<Address> {
 
     @Override
     public List<Address> seeds() {
-        return seeds;
+        return nodes.all();
     }
 
     /** Takes the seeds from a reply to {@code CLUSTER SLOTS}. A standalone server's error reply has no elements. */
     void learn(Reply slots, Address from) {
-        Set<Address> nodes = new LinkedHashSet<>(List.of(configured));
+        Set<Address> found = new LinkedHashSet<>(seeds().subList(0, 1));
         for (Reply range : slots.elements()) {
             for (Reply node : range.elements()) {
-                if (nodes.size() < MAX_SEEDS && node.at(1).type() == Reply.Type.INTEGER) {
-                    nodes.add(nodeAt(
+                if (found.size() < MAX_SEEDS && node.at(1).type() == Reply.Type.INTEGER) {
+                    found.add(nodeAt(
                             node.at(0).text(), Integer.parseInt(node.at(1).text()), from));
                 }
             }
         }
-        if (nodes.size() > 1) {
-            seeds = List.copyOf(nodes);
-        }
+        nodes.learn(List.copyOf(found));
         closeAllBut(from);
         latest.keySet().retainAll(Set.of(from));
     }

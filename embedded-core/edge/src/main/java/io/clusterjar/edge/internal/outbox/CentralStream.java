@@ -77,16 +77,18 @@ final class CentralStream {
     }
 
     private final OutboxSettings settings;
+    private final CentralNodes nodes;
     private final String cursorsKey;
     private final CentralConnections connections;
     private final RoutingClient<Address> client;
     private Address node;
     private boolean knowsTopology;
 
-    CentralStream(OutboxSettings settings, NameResolver names) {
+    CentralStream(OutboxSettings settings, CentralNodes nodes, NameResolver names) {
+        this.nodes = nodes;
         this.settings = settings;
         cursorsKey = OutboxSettings.cursorsKey(settings.stream());
-        connections = new CentralConnections(settings.central(), names);
+        connections = new CentralConnections(settings.central(), nodes, names);
         client = new RoutingClient<>(POLICY, connections);
         node = connections.seeds().get(0);
     }
@@ -103,6 +105,11 @@ final class CentralStream {
                     cursor.text(), event.id(), Integer.toString(event.fields().size())));
             command.addAll(event.fields());
         }
+        return Cursor.parse(execute(command).text());
+    }
+
+    /** Implements {@link KeyEventDelivery.Central}. */
+    Reply execute(List<byte[]> command) throws IOException {
         connections.recheck();
         if (!knowsTopology) {
             learnTopology();
@@ -111,10 +118,25 @@ final class CentralStream {
         Reply reply = client.execute(route, command.toArray(byte[][]::new));
         knowsTopology = route.redirects().isEmpty();
         node = route.owner();
-        Cursor stored = Cursor.parse(accepted(reply).text());
+        accepted(reply);
         awaitDurability(route.node());
         connections.closeAllBut(node);
-        return stored;
+        return reply;
+    }
+
+    CentralNodes nodes() {
+        return nodes;
+    }
+
+    /** Asks for the nodes of a cluster before the first event, because the configured address may be gone by then. */
+    void explore() {
+        try {
+            if (!nodes.isLearned()) {
+                learnTopology();
+            }
+        } catch (IOException offline) { // the next poll tries again, and the first event reports the cause
+            disconnect();
+        }
     }
 
     /** Learns the other nodes of a cluster, so that delivery continues if this one fails. */
@@ -167,5 +189,10 @@ final class CentralStream {
     /** Makes the current call and all later ones fail. Thread-safe. */
     void abort() {
         connections.abort();
+    }
+
+    @Override
+    public String toString() {
+        return settings.stream() + " on " + settings.central();
     }
 }

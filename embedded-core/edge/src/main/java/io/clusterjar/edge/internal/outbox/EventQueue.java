@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * events          stream  the events
- * outbox:state    hash    sender: the current sender; last-sender, last-cursor: the last confirmed delivery
+ * outbox:state    hash    sender: the current sender; last-sender, last-cursor: the last confirmed delivery;
+ *                         central-nodes: the addresses of the central cluster
  * outbox:senders  list    "LAST-ID SENDER" of each earlier sender that still has events, oldest first
  * </pre>
  */
@@ -31,6 +32,7 @@ final class EventQueue implements AutoCloseable {
     private static final String EVENTS = "events";
     private static final String STATE = "outbox:state";
     private static final String SENDERS = "outbox:senders";
+    private static final String CENTRAL_NODES = "central-nodes";
     private static final int PAGE_EVENTS = 50;
 
     /** XDEL comes first, because a script that has written may go on writing when memory is short. */
@@ -78,6 +80,18 @@ final class EventQueue implements AutoCloseable {
     /** Opens the queue as a new sender. After a failure, every later call tries that again. */
     void open() {
         locked(() -> sender);
+    }
+
+    /** Gives {@code nodes} the addresses that an earlier start has learned. */
+    void restore(CentralNodes nodes) {
+        nodes.restore(locked(() -> state(CENTRAL_NODES)));
+    }
+
+    /** Stores the addresses if they have changed. */
+    void store(CentralNodes nodes) {
+        String text = nodes.text();
+        locked(() -> nodes.isLearned() && !text.equals(state(CENTRAL_NODES))
+                && client().execute("HSET", STATE, CENTRAL_NODES, text) != null);
     }
 
     private LocalClient client() {

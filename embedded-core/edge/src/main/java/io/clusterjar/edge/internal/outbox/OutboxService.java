@@ -1,5 +1,15 @@
 package io.clusterjar.edge.internal.outbox;
 
+import java.util.concurrent.CountDownLatch;
+import java.io.IOException;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.EventBacklog;
+import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.edge.internal.client.SessionPool;
+import io.clusterjar.edge.internal.client.CallOptions;
+import java.util.concurrent.TimeUnit;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.access.Handles;
@@ -21,16 +31,24 @@ public final class OutboxService implements AutoCloseable {
     private static final String FULL = "outbox-full";
     private static final long PRIVATE_POLL_MS = 60_000;
     private static final long SHARED_POLL_MS = 200;
+    private static final long AWAIT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final EventQueue.NodeSource source;
     private final Monitor monitor;
     private final EventQueue queue;
+    private final CentralNodes centralNodes;
+    private final List<KeyQueue> keyQueues;
+    private final List<Delivery> deliveries;
     private final Forwarder forwarder;
+    private final Forwarder keyForwarder;
+    private final CountDownLatch closed = new CountDownLatch(1);
     /** Whether the last event was refused. Guarded by {@code this}. */
     private boolean full;
 
+    /** Creates an outbox for the queue in {@code source}, and for the events beside the keys of {@code nodes}. */
     private OutboxService(
             EventQueue.NodeSource source,
+            List<Server> nodes,
             OutboxSettings settings,
             NameResolver names,
             Monitor monitor,
@@ -39,12 +57,32 @@ public final class OutboxService implements AutoCloseable {
         this.source = source;
         this.monitor = monitor;
         queue = new EventQueue(source, settings);
-        forwarder = new Forwarder(queue, settings, names, monitor, pollMs, () -> {
+        centralNodes = new CentralNodes(settings);
+        keyQueues = nodes.stream().map(KeyQueue::new).toList();
+        CentralStream first = new CentralStream(settings, centralNodes, names);
+        CentralStream second = new CentralStream(settings, centralNodes, names);
+        Delivery own = new QueueDelivery(queue, first, pollMs, this::warnOfAnomaly, () -> {
             clearFull();
             onDelivery.run();
         });
-        monitor.addGauge("outbox.depth", "events", "Events that wait for delivery", queue::size);
-        monitor.addGauge("outbox.lost", "events", "Delivered events that the central server lost", forwarder::lost);
+        Delivery besideKeys = new KeyEventDelivery(
+                keyQueues,
+                settings.stream(),
+                second::execute,
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                count -> warnOfAnomaly(QueueDelivery.describeLoss(count, second.toString())));
+        deliveries = List.of(own, besideKeys);
+        CertificateCheck certificates = new CertificateCheck(settings.central().tls(), monitor, System.nanoTime());
+        forwarder =
+                new Forwarder("clusterjar-outbox", own, first, monitor, () -> certificates.runIfDue(System.nanoTime()));
+        keyForwarder = new Forwarder("clusterjar-outbox-keys", besideKeys, second, monitor, () -> {});
+        monitor.addGauge("outbox.depth", "events", "Events that wait for delivery", this::pending);
+        monitor.addGauge("outbox.lost", "events", "Delivered events that the central server lost", this::lost);
+    }
+
+    /** Names the outbox's node, which has its own rate limit, so that a flapping link cannot suppress the warning. */
+    private void warnOfAnomaly(String message) {
+        monitor.warn(EdgeEvent.Type.OUTBOX, "outbox", message);
     }
 
     /**
@@ -54,13 +92,15 @@ public final class OutboxService implements AutoCloseable {
     public static OutboxService start(Machine machine, OutboxSettings settings) {
         OutboxStorage storage = machine.closeLater(new OutboxStorage(machine.settings(), machine.monitor()));
         OutboxService service = new OutboxService(
-                storage, settings, machine.names(), machine.monitor(), PRIVATE_POLL_MS, storage::recheckDamage);
+                storage, machine.nodes(), settings, machine.names(), machine.monitor(), PRIVATE_POLL_MS, storage::recheckDamage);
         try {
             service.queue.open();
+            service.queue.restore(service.centralNodes);
         } catch (ClusterjarException e) {
             service.forwarder.report(e);
         }
         service.forwarder.start();
+        service.keyForwarder.start();
         return machine.closeLater(service);
     }
 
@@ -71,14 +111,15 @@ public final class OutboxService implements AutoCloseable {
     public static OutboxService onSharedNode(ClusterNode node, OutboxSettings settings, Monitor monitor) {
         NameResolver names =
                 Handles.server(node).deployment().launcher().runtime().names();
-        OutboxService service = new OutboxService(() -> node, settings, names, monitor, SHARED_POLL_MS, () -> {});
+        OutboxService service = new OutboxService(() -> node, List.of(), settings, names, monitor, SHARED_POLL_MS, () -> {});
         service.queue.open();
+        service.queue.restore(service.centralNodes);
         service.forwarder.start();
         return service;
     }
 
-    /** Queues an event, given as names and values in turn. */
-    public void add(List<byte[]> fields) {
+    /** Throws an {@link IllegalArgumentException} if an event, given as names and values in turn, exceeds a limit. */
+    public static void check(List<byte[]> fields) {
         if (fields.isEmpty() || fields.size() > 2 * MAX_EVENT_FIELDS) {
             throw new IllegalArgumentException(
                     "event has " + fields.size() / 2 + " fields, but must have 1 to " + MAX_EVENT_FIELDS);
@@ -88,6 +129,11 @@ public final class OutboxService implements AutoCloseable {
             throw new IllegalArgumentException(
                     "event has " + lengthBytes + " bytes, but the limit is " + MAX_EVENT_BYTES + ". Split it");
         }
+    }
+
+    /** Queues an event, given as names and values in turn. */
+    public void add(List<byte[]> fields) {
+        check(fields);
         boolean interrupted = Thread.interrupted(); // it would abandon the reply to a write that succeeds
         try {
             queue.add(fields);
@@ -123,15 +169,48 @@ public final class OutboxService implements AutoCloseable {
     }
 
     public long pending() {
-        return queue.size();
+        return deliveries.stream().mapToLong(Delivery::pending).sum();
     }
 
     public long lost() {
-        return forwarder.lost();
+        return deliveries.stream().mapToLong(Delivery::lost).sum();
     }
 
     public boolean awaitDelivery(Duration timeout) throws InterruptedException {
         return queue.awaitRemoval(timeout);
+    }
+
+    /** Also waits for the events beside the keys. {@code sessions} reaches the masters of other machines. */
+    public boolean awaitDelivery(Duration timeout, SessionPool sessions) throws InterruptedException {
+        long startNs = System.nanoTime();
+        if (!awaitDelivery(timeout)) {
+            return false;
+        }
+        while (hasKeyEvents(sessions)) {
+            keyForwarder.wake();
+            long leftNs = TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - startNs);
+            if (leftNs <= 0 || closed.await(Math.min(leftNs, AWAIT_POLL_NS), TimeUnit.NANOSECONDS)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Asks the other machines only if this one has sent them events. Without an answer, it assumes that there are some. */
+    private boolean hasKeyEvents(SessionPool sessions) {
+        if (!sessions.hasSentEvents()) {
+            return keyQueues.stream().anyMatch(KeyQueue::hasEvents);
+        }
+        try {
+            byte[][] request = RequestArgs.utf8(SiteRequest.EVENTS.command().toArray(String[]::new));
+            Reply reply = new Reply(sessions.execute(request, CallOptions.DEFAULT.withTimeout(Duration.ofSeconds(1))));
+            return (reply.type() == Reply.Type.ARRAY ? reply.elements() : List.of(reply))
+                    .stream()
+                            .anyMatch(master -> master.isError()
+                                    || EventBacklog.parse(master.text()).events() > 0);
+        } catch (IOException | ClusterjarException unknown) {
+            return true;
+        }
     }
 
     /** Returns the node that stores the events. */
@@ -141,7 +220,10 @@ public final class OutboxService implements AutoCloseable {
 
     @Override
     public void close() {
+        closed.countDown();
         forwarder.close();
+        keyForwarder.close();
+        keyQueues.forEach(KeyQueue::close);
         queue.close();
     }
 }

@@ -110,6 +110,10 @@ final class SimulatedSite implements AutoCloseable {
         return node.index() / all.nodeCount();
     }
 
+    int incarnation(int machine) {
+        return incarnations[machine];
+    }
+
     boolean isUp(int machine) {
         return monitors[machine] != null;
     }

@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.cluster;
 
+import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
@@ -45,6 +46,8 @@ final class SiteRun {
                                     : versions[options.nextInt(versions.length)])
                     .config("appendfsync", options.nextInt(3) == 0 ? "always" : "everysec")
                     .config("auto-aof-rewrite-min-size", options.nextBoolean() ? "4kb" : "64mb");
+            Handles.settings(builder)
+                    .addCompletion(resolved -> resolved.config().outboxLimits(new QueueLimits(1_000_000, 1 << 30)));
             if (bug != null) {
                 Handles.settings(builder)
                         .addCompletion(resolved -> resolved.config().inject(bug));
@@ -57,6 +60,19 @@ final class SiteRun {
 
     /** Returns the first violation, or null. */
     Violation check() throws InterruptedException {
+        return check(null);
+    }
+
+    /** Like {@link #check()}, but each write also queues an event, which must reach a central server once. */
+    Violation checkWithEvents() throws InterruptedException {
+        try (SimulatedOutbox outbox = new SimulatedOutbox(site)) {
+            workload.queuesEvents = true;
+            machines().forEach(outbox::startForwarder);
+            return check(outbox);
+        }
+    }
+
+    private Violation check(SimulatedOutbox outbox) throws InterruptedException {
         try (site) {
             try {
                 machines().forEach(faults::start);
@@ -68,6 +84,12 @@ final class SiteRun {
                     } else {
                         runEpisode();
                     }
+                }
+                if (outbox != null) {
+                    workload.writersPaused = true;
+                    workload.run(160_000); // longer than a request can stall
+                    await(outbox::findBacklog);
+                    workload.checkEvents(outbox.delivered());
                 }
                 return null;
             } catch (Violation e) {

@@ -29,6 +29,15 @@ class SiteSimulationTest {
     }
 
     @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldDeliverTheEventOfEachWriteOnce(long seed) throws InterruptedException {
+        Violation violation = new SiteRun(seed, null).checkWithEvents();
+        if (violation != null) {
+            throw violation;
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {110, 125, 1148, 1740})
     void shouldKeepTheGuaranteeInSeedsThatHaveFoundAFault(long seed) throws InterruptedException {
         shouldBeSafeAvailableAndTruthful(seed);

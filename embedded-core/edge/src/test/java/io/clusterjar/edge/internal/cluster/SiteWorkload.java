@@ -1,5 +1,9 @@
 package io.clusterjar.edge.internal.cluster;
 
+import java.util.TreeMap;
+import java.util.Map;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.edge.internal.outbox.KeyEvent;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.access.Handles;
@@ -55,6 +59,13 @@ final class SiteWorkload {
     private final long[] cleanSinceMs;
     private final List<Violation> violations = new ArrayList<>();
     private int values;
+    /** The number of the first value that no accepted loss excuses. */
+    private int firstChecked;
+
+    /** True if each write queues an event with its value. */
+    boolean queuesEvents;
+
+    boolean writersPaused;
 
     SiteWorkload(SimulatedSite site) {
         this.site = site;
@@ -70,7 +81,7 @@ final class SiteWorkload {
         site.startThread("writer-" + machine, () -> {
             while (true) {
                 site.run(site.random.nextInt(site.random.nextInt(4) == 0 ? 2000 : 200));
-                if (site.isUp(machine)) {
+                if (site.isUp(machine) && !writersPaused) {
                     writeWhileClean(machine, KEYS.get(site.random.nextInt(KEYS.size())));
                 }
             }
@@ -102,6 +113,9 @@ final class SiteWorkload {
         }
         String value = machine + "." + values++;
         CallOptions options = CallOptions.DEFAULT.withTimeout(Duration.ofSeconds(site.random.nextInt(8) == 0 ? 12 : 2));
+        if (queuesEvents) {
+            options = options.withEvent(() -> KeyEvent.encode(List.of(Bytes.utf8("value"), Bytes.utf8(value))));
+        }
         try {
             Reply reply = new Reply(clients[machine].execute(
                     NodeAccess.utf8(List.of("SADD", key, value)), confirm ? options.withMajority() : options));
@@ -153,6 +167,23 @@ final class SiteWorkload {
         }
     }
 
+    /** Checks that each stored write, whether confirmed or not, has exactly one event, and each event its write. */
+    void checkEvents(List<String> delivered) {
+        Map<String, Integer> surplus = new TreeMap<>();
+        delivered.forEach(value -> surplus.merge(value, 1, Integer::sum));
+        for (String key : KEYS) {
+            read(site.cluster.masterOf(key), "SMEMBERS", key)
+                    .elements()
+                    .forEach(value -> surplus.merge(value.text(), -1, Integer::sum));
+        }
+        surplus.entrySet()
+                .removeIf(value ->
+                        value.getValue() == 0 || Integer.parseInt(value.getKey().substring(2)) < firstChecked);
+        if (!surplus.isEmpty()) {
+            throw new Violation(Violation.Property.SAFE, "the events minus the writes of these values are " + surplus);
+        }
+    }
+
     /** Returns a write that was confirmed before a time, and that a node lacks although it serves the key. */
     private Write findMissing(ClusterNode node, long beforeMs) {
         read(node, "READONLY");
@@ -179,6 +210,7 @@ final class SiteWorkload {
     /** Excuses the loss of every write that has been confirmed so far. */
     void forgetWrites() {
         confirmed.clear();
+        firstChecked = values;
     }
 
     int confirmedWrites() {

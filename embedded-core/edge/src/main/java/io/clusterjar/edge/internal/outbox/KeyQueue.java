@@ -1,0 +1,160 @@
+package io.clusterjar.edge.internal.outbox;
+
+import org.jspecify.annotations.Nullable;
+import io.clusterjar.edge.internal.outbox.CentralStream.RejectedException;
+import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.site.EventBacklog;
+import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.launch.InProcessConnections;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The events that one node stores beside its keys. Used by one thread, except for {@link #size} and {@link #hasEvents}. */
+public final class KeyQueue implements AutoCloseable {
+    private static final long CONFIRM_MS = 2000;
+    private static final Duration TIMEOUT = Duration.ofMillis(CONFIRM_MS + 1000);
+
+    /** A slot that is moving fails its calls, and is left to its next master. Deleting must work on a full heap. */
+    private static final String FLAGS = "#!lua flags=allow-cross-slot-keys,allow-oom\n";
+
+    /**
+     * Returns keys and entries in turn. It also writes, so that its confirmation needs the replicas. A master that has
+     * been replaced could otherwise confirm events that its successor has delivered long ago.
+     */
+    private static final String READ = FLAGS + """
+            local found, bytes = {}, 0
+            for _, key in ipairs(ARGV) do
+              local index = 0
+              while #found < 2 * MAX_EVENTS and bytes < MAX_BYTES do
+                local entry = redis.pcall('LINDEX', key, index)
+                if type(entry) ~= 'string' then break end
+                found[#found + 1] = key
+                found[#found + 1] = entry
+                index, bytes = index + 1, bytes + #entry
+              end
+            end
+            if found[1] then
+              redis.call('RPUSH', found[1], '')
+              redis.call('RPOP', found[1])
+            end
+            return found
+            """.replace("MAX_EVENTS", Integer.toString(Batch.MAX_EVENTS))
+            .replace("MAX_BYTES", Integer.toString(Batch.MAX_BYTES));
+
+    /** Takes keys and IDs in turn, and returns the IDs of the events that it has deleted. */
+    private static final String REMOVE = FLAGS + """
+            local removed = {}
+            for i = 1, #ARGV, 2 do
+              local entry = redis.pcall('LINDEX', ARGV[i], 0)
+              if type(entry) == 'string' and string.sub(entry, 2, 1 + #ARGV[i + 1]) == ARGV[i + 1] then
+                redis.call('LPOP', ARGV[i])
+                removed[#removed + 1] = ARGV[i + 1]
+              end
+            end
+            return removed
+            """;
+
+    private final Server node;
+    private final InProcessConnections connections;
+    private final InProcessConnections counter;
+    private volatile long size;
+
+    public KeyQueue(Server node) {
+        this.node = node;
+        connections = InProcessConnections.administrative(node.deployment().launcher());
+        counter = InProcessConnections.administrative(node.deployment().launcher());
+    }
+
+    /** Returns the number of events at the last {@link #refresh}, without those that were removed since. */
+    long size() {
+        return size;
+    }
+
+    /** Counts the events, and returns some of their keys. */
+    List<String> refresh() {
+        EventBacklog backlog = count();
+        size = backlog == null ? size : backlog.events();
+        return backlog == null ? List.of() : backlog.keys();
+    }
+
+    /** Returns true if the node has events now, or had some when it last answered. */
+    boolean hasEvents() {
+        EventBacklog backlog = count();
+        return (backlog == null ? size : backlog.events()) > 0;
+    }
+
+    /** Returns null if the node is down, loading or busy, which the health already reports. Thread-safe. */
+    private @Nullable EventBacklog count() {
+        try {
+            synchronized (counter) {
+                Reply reply =
+                        new Reply(counter.call(node.managedNode(), TIMEOUT, request(SiteRequest.EVENTS.command())));
+                return reply.isError() ? null : EventBacklog.parse(reply.text());
+            }
+        } catch (IllegalStateException | UncheckedIOException stoppedOrBusy) {
+            return null;
+        }
+    }
+
+    /** Returns the oldest events of some lists, once a majority has them and their writes. */
+    List<KeyEvent> read(List<String> keys) throws RejectedException {
+        List<Reply> found = runConfirmed(READ, keys).elements();
+        List<KeyEvent> events = new ArrayList<>();
+        for (int i = 0; i < found.size(); i += 2) {
+            events.add(KeyEvent.decode(
+                    found.get(i).text(), Bytes.latin1(found.get(i + 1).text())));
+        }
+        return events;
+    }
+
+    /** Deletes events, and returns the IDs of those that no later master of this shard can have. */
+    List<String> remove(List<KeyEvent> events) throws RejectedException {
+        List<String> arguments = new ArrayList<>();
+        events.forEach(event -> arguments.addAll(List.of(event.key(), event.id())));
+        List<String> removed =
+                runConfirmed(REMOVE, arguments).elements().stream().map(Reply::text).toList();
+        size = Math.max(0, size - removed.size());
+        return removed;
+    }
+
+    private Reply runConfirmed(String script, List<String> arguments) throws RejectedException {
+        List<String> command = new ArrayList<>(List.of("EVAL", script, "0"));
+        command.addAll(arguments);
+        try {
+            Reply reply = require(new Reply(connections.callAndSend(
+                    node.managedNode(), TIMEOUT, request(command), request(SiteRequest.CONFIRM.command(CONFIRM_MS)))));
+            require(new Reply(connections.receive(node.managedNode(), TIMEOUT)));
+            return reply;
+        } catch (IllegalStateException | UncheckedIOException e) {
+            throw unconfirmed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Reply require(Reply reply) throws RejectedException {
+        if (reply.isError()) {
+            throw unconfirmed(reply.readableText());
+        }
+        return reply;
+    }
+
+    private RejectedException unconfirmed(String cause) {
+        return new RejectedException(node.name() + " cannot confirm the writes of its events: " + cause);
+    }
+
+    private static byte[][] request(List<String> words) {
+        return RequestArgs.utf8(words.toArray(String[]::new));
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+        synchronized (counter) {
+            counter.close();
+        }
+    }
+}

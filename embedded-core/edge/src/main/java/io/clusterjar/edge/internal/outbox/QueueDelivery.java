@@ -1,0 +1,131 @@
+package io.clusterjar.edge.internal.outbox;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** Delivers the events of the outbox's own node, and deletes those that the central cursor confirms. */
+final class QueueDelivery implements Delivery {
+    private final EventQueue queue;
+    private final CentralStream central;
+    private final String target;
+    private final long pollMs;
+    private final Consumer<String> warnings;
+    private final Runnable onDelivery;
+    private final AtomicLong lost = new AtomicLong();
+    private String copiedSender = "";
+
+    QueueDelivery(
+            EventQueue queue,
+            CentralStream central,
+            long pollMs,
+            Consumer<String> warnings,
+            Runnable onDelivery) {
+        this.queue = queue;
+        this.central = central;
+        this.pollMs = pollMs;
+        this.warnings = warnings;
+        this.onDelivery = onDelivery;
+        target = central.toString();
+    }
+
+    static String describeLoss(long count, String target) {
+        return "The central server has lost at least " + count + " events that it had acknowledged for " + target
+                + ", or their record was deleted. They cannot be sent again. To reduce such losses, use "
+                + "outboxWaitForReplicas(..) or outboxWaitForFsync(..)";
+    }
+
+    @Override
+    public Result deliverBatch() throws IOException {
+        Optional<Batch> batch = queue.nextBatch();
+        if (batch.isEmpty()) {
+            central.explore();
+            queue.store(central.nodes());
+            return Result.NOTHING_QUEUED;
+        }
+        deliver(batch.get());
+        onDelivery.run();
+        queue.store(central.nodes());
+        return batch.get().isFull() ? Result.FULL_BATCH : Result.SMALL_BATCH;
+    }
+
+    private void deliver(Batch batch) throws IOException {
+        Cursor expected = batch.lastCursor();
+        if (!batch.sender().equals(batch.lastSender())) {
+            if (expected.count() > 0) {
+                checkPreviousSender(batch.lastSender(), expected);
+            }
+            expected = Cursor.START;
+            queue.remove(batch, 0, expected);
+        }
+        reconcile(batch, expected, central.append(batch.sender(), expected, batch.events()));
+    }
+
+    private void checkPreviousSender(String sender, Cursor expected) throws IOException {
+        Cursor stored = central.append(sender, expected, List.of());
+        if (stored.count() < expected.count()) {
+            reportLoss(expected, stored);
+        } else if (!stored.equals(expected)) {
+            reportCopy(sender);
+        }
+    }
+
+    /** Deletes the events that {@code stored} proves to be delivered. */
+    private void reconcile(Batch batch, Cursor expected, Cursor stored) {
+        List<Event> events = batch.events();
+        if (stored.count() < expected.count()) {
+            reportLoss(expected, stored);
+            queue.remove(batch, 0, stored);
+            return;
+        }
+        for (int i = events.size() - 1; i >= 0; i--) {
+            if (stored.endsWith(events.get(i))) {
+                queue.remove(batch, i + 1, stored);
+                return;
+            }
+        }
+        // An earlier sender queues nothing more, so a copy of this disk has the same events under the same IDs.
+        String lastId = events.get(events.size() - 1).id();
+        if (!batch.isCurrent() && Event.compareIds(stored.lastId(), lastId) > 0) {
+            reportCopy(batch.sender());
+            queue.remove(batch, events.size(), expected);
+            return;
+        }
+        warnings.accept("Another process has sent events to " + target
+                + " as this outbox, as happens when a virtual machine " + "resumes from a snapshot. All " + queue.size()
+                + " queued events are sent; some may arrive twice");
+        copiedSender = batch.sender();
+        queue.replaceSender(batch);
+    }
+
+    private void reportLoss(Cursor expected, Cursor stored) {
+        long count = expected.count() - stored.count();
+        lost.addAndGet(count);
+        warnings.accept(describeLoss(count, target));
+    }
+
+    private void reportCopy(String sender) {
+        if (!sender.equals(copiedSender)) {
+            copiedSender = sender;
+            warnings.accept("The outbox directory is a clone or an old image: " + target + " has later events from it. "
+                    + "Queued events that were already delivered are skipped");
+        }
+    }
+
+    @Override
+    public long pollMs() {
+        return pollMs;
+    }
+
+    @Override
+    public long pending() {
+        return queue.size();
+    }
+
+    @Override
+    public long lost() {
+        return lost.get();
+    }
+}
