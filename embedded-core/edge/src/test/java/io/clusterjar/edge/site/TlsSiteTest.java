@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -91,6 +92,26 @@ class TlsSiteTest {
                 for (String key : Counters.KEYS) {
                     assertThat(machine.client().waitingForReplicas(1).incr(key)).isEqualTo(count);
                 }
+            }
+        }
+    }
+
+    @Test
+    void shouldConnectToNewPeersWhileItsOwnKeyFileIsUnusable() throws Exception {
+        try (LoopbackSite site = new LoopbackSite(directory, machine -> machine.tls(files.path()))) {
+            site.machines.add(site.start(0));
+            site.machines.add(site.start(1));
+            TlsDirectory intact = new TlsDirectory(directory.resolve("intact")).write(issue(authority), authority);
+            Files.writeString(files.key(), "");
+
+            site.machines.add(EdgeRedis.builder(directory.resolve("last"))
+                    .port(site.port(2))
+                    .peers(site.peers.toArray(String[]::new))
+                    .tls(intact.path())
+                    .start());
+            site.awaitPlacement();
+            for (String counter : Counters.KEYS) {
+                assertThat(site.machines.get(0).client().incr(counter)).isEqualTo(1);
             }
         }
     }

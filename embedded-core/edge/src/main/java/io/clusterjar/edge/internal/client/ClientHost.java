@@ -11,7 +11,6 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.NodeRuntime;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * on a running node, and is created at the first redirect. Thread-safe: its state changes only at safepoints.
  */
 final class ClientHost {
-    /** A new connection reads the certificate files again after this time, so that they can be renewed. */
-    private static final long TLS_RELOAD_NS = TimeUnit.MINUTES.toNanos(1);
-
     /** What a new connection needs. {@code greeting} is its first command. */
     record Dial(NodeHost host, Listener listener, Greeting greeting) {}
 
@@ -40,7 +36,6 @@ final class ClientHost {
     private final String endpoint;
     private @Nullable NodeHost host;
     private @Nullable TlsSettings tls;
-    private long tlsLoadedNs;
     private boolean closed;
 
     /** Creates an endpoint that shares the network faults, credentials and certificates of {@code neighbour}. */
@@ -81,11 +76,9 @@ final class ClientHost {
     }
 
     private void loadTls(NodeHost live, TlsSettings settings) {
-        long nowNs = runtime.time().nowNs();
-        if (!settings.equals(tls) || nowNs - tlsLoadedNs > TLS_RELOAD_NS) {
+        if (!settings.equals(tls)) { // CertificateRenewal loads changed files
             live.net().configureTls(settings);
             tls = settings;
-            tlsLoadedNs = nowNs;
         }
     }
 

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.machine.CertificateRenewal;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import io.clusterjar.edge.internal.monitor.EdgeThread;
@@ -11,13 +12,11 @@ import io.clusterjar.edge.internal.transfer.NodeCalls;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.deployment.VirtualResolver;
 import io.clusterjar.runtime.SystemNameService;
 import io.clusterjar.runtime.os.NameResolver;
-import io.clusterjar.runtime.tls.TlsContexts;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -80,26 +79,12 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private SocketConnection.Options options() {
-        SocketConnection.Tls tls = machine.deployment().usesTls()
-                ? new SocketConnection.Tls(TlsContexts.forClient(outgoingTls()), false)
-                : null;
+        SocketConnection.Tls tls = machine.deployment().usesTls() ? CertificateRenewal.forPeers(machine) : null;
         return new SocketConnection.Options(
                 (int) NodeAccess.REPLY_TIMEOUT.toMillis(),
                 SocketAccess.MAX_REPLY_BYTES,
                 new SocketConnection.Login(credentials(), true),
                 tls);
-    }
-
-    private TlsSettings.Outgoing outgoingTls() {
-        ServerConfig config = config();
-        boolean separate = !config.text(ConfigKey.TLS_CLIENT_CERT_FILE).isEmpty();
-        return new TlsSettings.Outgoing(
-                new TlsSettings.KeyFiles(
-                        config.path(separate ? ConfigKey.TLS_CLIENT_CERT_FILE : ConfigKey.TLS_CERT_FILE),
-                        config.path(separate ? ConfigKey.TLS_CLIENT_KEY_FILE : ConfigKey.TLS_KEY_FILE),
-                        config.text(separate ? ConfigKey.TLS_CLIENT_KEY_FILE_PASS : ConfigKey.TLS_KEY_FILE_PASS)),
-                config.path(ConfigKey.TLS_CA_CERT_FILE),
-                config.path(ConfigKey.TLS_CA_CERT_DIR));
     }
 
     private void run() throws InterruptedException {
