@@ -12,17 +12,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** The examples of the guide to edge clusters. */
 class ClusterGuideTest {
     public static class Till {
-        static EdgeRedisBuilder options(Path directory, String ownAddress, String password) {
+        static EdgeRedisBuilder options(Path directory, String ownAddress) {
             return EdgeRedis.builder(directory)
                     .bind(ownAddress)
                     .port(6379)
-                    .password(password)
+                    .tls(Path.of("tls"))
                     .peers("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
                     .replicas(2);
         }
 
         public static void main(String[] args) throws InterruptedException {
-            EdgeRedis edge = options(Path.of("data"), args[0], args[1]).start();
+            EdgeRedis edge = options(Path.of("data"), args[0]).start();
             System.out.println(
                     "Start number " + edge.client().waitingForMajority().incr("starts"));
             Thread.currentThread().join(); // serves until SIGTERM
@@ -31,7 +31,7 @@ class ClusterGuideTest {
 
     @Test
     void shouldKeepAWriteThroughAPartitionAndALostDisk(@TempDir Path directory) {
-        try (EdgeSite site = EdgeSite.start(Till.options(directory, "10.0.0.1", "secret"))) {
+        try (EdgeSite site = EdgeSite.start(Till.options(directory, "10.0.0.1"))) {
             site.machine(0).client().waitingForMajority().set("stock", "7");
 
             Fault partition = site.deployment().network().isolate(site.nodes(0));
