@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups and restores of sites in real time. {@code TransferSimulationTest} has the faults. */
+/** Backups and restores of sites in real time. The simulation tests have the faults. */
 @Tag("slow")
 class SiteBackupTest {
     private static final int ITEMS = 300;

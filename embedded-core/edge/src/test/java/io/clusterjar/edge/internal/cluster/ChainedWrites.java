@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -17,7 +18,7 @@ public final class ChainedWrites {
     public static final int KEYS = 12;
 
     private final BiConsumer<String, String> set;
-    private volatile long writes;
+    private final AtomicLong writes = new AtomicLong();
 
     public ChainedWrites(BiConsumer<String, String> set) {
         this.set = set;
@@ -29,12 +30,12 @@ public final class ChainedWrites {
 
     /** Must be called by one thread at a time. */
     public void write() {
-        set.accept(key(writes), Long.toString(writes / KEYS + 1));
-        writes = writes + 1;
+        set.accept(key(writes()), Long.toString(writes() / KEYS + 1));
+        writes.incrementAndGet();
     }
 
     public long writes() {
-        return writes;
+        return writes.get();
     }
 
     /** Checks that the keys have a state that existed, and returns the number of writes that led to it. */
