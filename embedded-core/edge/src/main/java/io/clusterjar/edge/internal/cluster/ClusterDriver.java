@@ -1,7 +1,9 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.Term;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.internal.launch.ManagedNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,6 +24,9 @@ final class ClusterDriver {
     private static final long HANDOVER_PERIOD_MS = 20;
     /** The time for which a state without progress is still polled often. */
     private static final long BUSY_LIMIT_MS = 5000;
+
+    /** The time for which a site must be settled before a {@link SettledSite} replaces most observations. */
+    static final long SETTLING_MS = 10_000;
 
     private static final long RETRY_MS = 1000;
     /** Redis abandons a manual failover after five seconds. */
@@ -62,6 +67,7 @@ final class ClusterDriver {
     private final Map<String, Long> replicaSinceMs = new HashMap<>();
 
     private @Nullable Address own;
+    private @Nullable SettledSite settled;
     private String pending = "starting";
     private long changedAtMs;
     private long servedAtMs;
@@ -83,6 +89,11 @@ final class ClusterDriver {
 
     /** Runs one round, and returns the time until the next. */
     long runRound() throws InterruptedException {
+        if (settled != null && settled.isUnchanged()) {
+            servedAtMs = access.nowMs();
+            return IDLE_PERIOD_MS;
+        }
+        settled = null;
         if (!mark(Peer.State.ACTIVE)) {
             listener.onState("this machine was removed from the cluster");
             return IDLE_PERIOD_MS;
@@ -94,19 +105,33 @@ final class ClusterDriver {
                 ? Plan.waiting("this machine does not answer at any address of the peers"
                         + (seen.isComplete() ? "" : ": " + Planner.missing(seen)))
                 : Planner.plan(seen, settings.replicas());
-        String failure = execute(plan, local);
+        String failure = execute(plan, seen, local);
         String delay = local.isEmpty() ? "" : resizes.runRound(seen, plan, own);
         String state = failure.isEmpty() ? plan.pending() + (delay.isEmpty() ? "" : "; " + delay) : failure;
         if (!state.equals(pending)) {
             pending = state;
             changedAtMs = access.nowMs();
         }
-        listener.onState(pending.isEmpty() ? ServiceProblems.blockedMaster(seen, local.keySet()) : pending);
-        listener.onClocks(ServiceProblems.clockDifference(seen));
-        reportUnserved(local.isEmpty() ? "" : ServiceProblems.unservedSlots(seen));
+        boolean healthy = report(seen, local);
+        if (healthy && plan.steps().isEmpty() && access.nowMs() - changedAtMs >= SETTLING_MS) {
+            settled = new SettledSite(seen, local, access);
+        }
         return !plan.isSettled() && (resizes.isBusy() || access.nowMs() - changedAtMs < BUSY_LIMIT_MS)
                 ? BUSY_PERIOD_MS
                 : IDLE_PERIOD_MS;
+    }
+
+    /** Passes the problems to the listener, and returns true if there are none and all nodes have answered. */
+    private boolean report(Observation seen, Map<Address, Server> local) {
+        String state = pending.isEmpty() ? ServiceProblems.blockedMaster(seen, local.keySet()) : pending;
+        String clocks = ServiceProblems.clockDifference(seen);
+        String unserved = local.isEmpty() ? "" : ServiceProblems.unservedSlots(seen);
+        listener.onState(state);
+        listener.onClocks(clocks);
+        reportUnserved(unserved);
+        return (state + clocks + unserved).isEmpty()
+                && local.size() == nodes.size()
+                && seen.members().stream().allMatch(member -> seen.report(member.id()) != null);
     }
 
     /** Reports only a gap that outlasts a failover, so that a crash does not take every machine out of service. */
@@ -157,7 +182,7 @@ final class ClusterDriver {
     }
 
     /** Returns the first failure, or an empty string. */
-    private String execute(Plan plan, Map<Address, Server> local) {
+    private String execute(Plan plan, Observation seen, Map<Address, Server> local) {
         Set<String> planned = new HashSet<>();
         plan.steps().forEach(step -> planned.add(keyOf(step)));
         plannedSinceMs.keySet().retainAll(planned);
@@ -171,9 +196,11 @@ final class ClusterDriver {
                         // In one observation, a master that is read before its replica can look outdated.
                         && (!step.isTakeover() || repeated.contains(keyOf(step)))
                         && !isTooEarly(step, plan)
-                        && send(step)
-                        && !step.event().isEmpty()) {
-                    listener.onStep(node, step.event(), step.followsLoss());
+                        && send(step)) {
+                    if (!step.event().isEmpty()) {
+                        listener.onStep(node, step.event(), step.followsLoss());
+                    }
+                    announce(step, node, seen);
                 }
             } catch (IOException e) {
                 failure = failure.isEmpty() ? step + " failed: " + e.getMessage() : failure;
@@ -181,6 +208,29 @@ final class ClusterDriver {
             }
         }
         return failure;
+    }
+
+    /** Informs the other nodes of a new role at once. They would otherwise need up to a node timeout to find out. */
+    private void announce(Step step, Server node, Observation seen) {
+        NodeReport before = step.node();
+        try {
+            if (step.command().contains("REPLICATE")) {
+                ManagedNode managed = node.managedNode();
+                node.deployment().launcher().lifecycle().runOnNode(managed, () -> managed.redisNode()
+                        .broadcastPong());
+            } else if (step.command().contains("RESET") && isSpareReplica(before, seen)) {
+                resizes.forget(seen, List.of(before.self()));
+            }
+        } catch (IOException | IllegalStateException unreachable) {
+            return; // gossip and later plans reach the same state
+        }
+    }
+
+    /** Returns true for a replica that its master does not count as a member, in a site without a fault. */
+    private static boolean isSpareReplica(NodeReport node, Observation seen) {
+        NodeReport master = seen.report(node.self().masterId());
+        Term term = master == null ? null : master.term();
+        return term != null && !term.everyMember().contains(node.member()) && Ownership.isFullyKnown(seen);
     }
 
     private static String keyOf(Step step) {
@@ -251,7 +301,7 @@ final class ClusterDriver {
             }
             Map<Address, Server> local = findOwnNodes(seen);
             Plan plan = local.isEmpty() ? Plan.SETTLED : Handover.plan(seen, Objects.requireNonNull(own));
-            String failure = execute(Leadership.plan(seen).and(Members.plan(seen, settings.replicas())), local);
+            String failure = execute(Leadership.plan(seen).and(Members.plan(seen, settings.replicas())), seen, local);
             String unfinished = plan.pending() + (plan.isSettled() || failure.isEmpty() ? "" : " (" + failure + ")");
             try {
                 for (Step step : plan.steps()) {

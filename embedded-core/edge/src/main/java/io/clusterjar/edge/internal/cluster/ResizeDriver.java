@@ -309,7 +309,7 @@ final class ResizeDriver {
     }
 
     /** Returns true if a node has forgotten one. A replica cannot forget its master. */
-    private boolean forget(Observation seen, List<ClusterNodesEntry> leaving) throws IOException {
+    boolean forget(Observation seen, List<ClusterNodesEntry> leaving) throws IOException {
         boolean any = false;
         List<String> ids = leaving.stream().map(ClusterNodesEntry::id).toList();
         for (NodeReport node : seen.reports()) {

@@ -1,0 +1,109 @@
+package io.clusterjar.edge.internal.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.CrashMode;
+import io.clusterjar.simulation.plan.FaultSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The drivers of a settled site send few requests, and still notice a fault soon. */
+class SettledSiteTest {
+    private static final int NODES = 9;
+
+    @Test
+    void shouldObserveRarelyWhileClientsWrite() {
+        try (SimulatedSite site = settled()) {
+            List<String> commands = record(site);
+            SiteWorkload workload = new SiteWorkload(site);
+
+            for (int second = 0; second < 60; second++) {
+                assertThat(workload.write(0, "a", true)).isEmpty();
+                site.run(1000);
+            }
+
+            assertThat(Collections.frequency(commands, "DBSIZE") / NODES).isBetween(4, 7);
+            assertThat(site.isClean(0)).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "config node-4 name=maxmemory value=1 | rejects writes",
+                "skew node-7 offset=2h | clock of 127.0.0.1:7006",
+                "partition node-1 node-7,node-8,node-9 planes=client | unreachable"
+            })
+    void shouldReportAFaultOfAnotherMachineBeforeTheNextObservation(String fault, String reason) {
+        try (SimulatedSite site = settled()) {
+            awaitObservation(site);
+
+            site.cluster.inject(FaultSpec.parse(fault));
+            site.run(4000);
+
+            assertThat(site.health(0).reasons()).anyMatch(text -> text.contains(reason));
+        }
+    }
+
+    @Test
+    void shouldReportTheCrashOfAnotherMachinesReplicaBeforeTheNextObservation() {
+        try (SimulatedSite site = settled()) {
+            awaitObservation(site);
+
+            site.nodes(2).get(1).crash(CrashMode.POWER_LOSS);
+            site.run(4000);
+
+            assertThat(site.isClean(0)).isFalse();
+        }
+    }
+
+    @Test
+    void shouldReportWhatOnlyAnObservationShowsWhenTheLastHasExpired() {
+        try (SimulatedSite site = settled()) {
+            int replicaPort = site.servers(2).get(1).clientAddress().port();
+            site.beforeCall = (node, command) -> {
+                if (node.port() == replicaPort) {
+                    throw new IOException("refused");
+                }
+            };
+
+            site.run(SettledSite.MAX_AGE_MS + 4000);
+
+            assertThat(site.health(0).reasons()).anyMatch(text -> text.contains("refused"));
+        }
+    }
+
+    private static SimulatedSite settled() {
+        SimulatedSite site = SimulatedSite.formed(3, 2);
+        site.run(2 * ClusterDriver.SETTLING_MS);
+        return site;
+    }
+
+    /** Records the commands of the first machine's driver. */
+    private static List<String> record(SimulatedSite site) {
+        List<String> commands = new ArrayList<>();
+        site.beforeCall = (node, command) -> {
+            if (Thread.currentThread().getName().contains("driver-0")) {
+                commands.add(new String(command[0], StandardCharsets.UTF_8));
+            }
+        };
+        return commands;
+    }
+
+    /** Returns just after an observation of the first machine, so that its next one is not due for a while. */
+    private static void awaitObservation(SimulatedSite site) {
+        List<String> commands = record(site);
+        for (long waitedMs = 0; !commands.contains("DBSIZE"); waitedMs += 500) {
+            assertThat(waitedMs).isLessThan(2 * SettledSite.MAX_AGE_MS);
+            site.run(500);
+        }
+        site.run(1000);
+    }
+}
