@@ -25,6 +25,9 @@ final class BackgroundTasks {
     private final Fifo<Runnable> queue = new Fifo<>();
     private final List<Thread> threads = new ArrayList<>();
     private int running;
+    /** The callers of {@link #awaitIdle}. Without any, a task wakes only one thread. */
+    private int idleWaiters;
+
     private boolean closed;
 
     BackgroundTasks(String threadName) {
@@ -37,7 +40,11 @@ final class BackgroundTasks {
             return;
         }
         queue.add(task);
-        notifyAll();
+        if (idleWaiters > 0) {
+            notifyAll();
+        } else {
+            notify();
+        }
         if (running + queue.size() > threads.size() && threads.size() < MAX_THREADS) {
             startThread();
         }
@@ -96,7 +103,9 @@ final class BackgroundTasks {
 
     private synchronized void onTaskDone() {
         running--;
-        notifyAll();
+        if (idleWaiters > 0) {
+            notifyAll();
+        }
     }
 
     /** Waits for all tasks, and returns true if there were any. */
@@ -104,10 +113,13 @@ final class BackgroundTasks {
         boolean busy = running > 0 || !queue.isEmpty();
         boolean interrupted = false;
         while (running > 0 || !queue.isEmpty()) {
+            idleWaiters++;
             try {
                 wait();
             } catch (InterruptedException e) {
                 interrupted = true;
+            } finally {
+                idleWaiters--;
             }
         }
         if (interrupted) {

@@ -237,6 +237,10 @@ final class EventLoop implements NetworkLoop {
     /** Submits a task from any thread. */
     void post(Runnable task) {
         inbox.offer(task);
+        wakeupIfSleeping();
+    }
+
+    void wakeupIfSleeping() {
         if (sleeping && poller != null) {
             poller.wakeup();
         }
@@ -244,9 +248,15 @@ final class EventLoop implements NetworkLoop {
 
     /** Submits a task that must not be lost, retrying until there is memory for it. */
     void postWithRetry(Runnable task) {
+        queueWithRetry(task);
+        wakeupIfSleeping();
+    }
+
+    /** Like {@link #postWithRetry}, but does not wake the loop. */
+    void queueWithRetry(Runnable task) {
         while (true) {
             try {
-                post(task);
+                inbox.offer(task);
                 return;
             } catch (OutOfMemoryError e) {
                 MemoryReserve.backOff();

@@ -177,7 +177,8 @@ public final class NodeHost implements SocketOwner {
         Runnable onLoop = () -> after(Math.max(0, (endNs - clock.iterationNs()) / NANOS_PER_MILLI), complete);
         runtime.runInBackground(() -> {
             thrown[0] = Callables.thrownBy(work);
-            loop.postWithRetry(onLoop);
+            loop.queueWithRetry(onLoop);
+            runtime.runQueued(loop);
         });
     }
 
@@ -589,9 +590,13 @@ public final class NodeHost implements SocketOwner {
         }
         // Cap the delay to avoid overflow.
         long localNs = clock.iterationNs() + Math.min(delayMs, TimeLimits.MAX_TIME.toMillis()) * NANOS_PER_MILLI;
+        long atNs = clock.baseNs(localNs);
+        if (policy == SkipPolicy.POSTPONE && runtime.isProduction()) {
+            atNs = HeartbeatTimers.align(delayMs, atNs);
+        }
         while (true) {
             try {
-                return loop.schedule(this, localNs, clock.baseNs(localNs), policy, task);
+                return loop.schedule(this, localNs, atNs, policy, task);
             } catch (OutOfMemoryError e) {
                 loop.awaitMemory(e);
             }

@@ -349,6 +349,11 @@ public abstract class NodeRuntime implements AutoCloseable {
     /** Runs a slow task that accesses no node state, without blocking any node. */
     abstract void runInBackground(Runnable task);
 
+    /** Makes a loop run the completion that a background task has queued. Called on the thread of that task. */
+    void runQueued(EventLoop loop) {
+        loop.wakeupIfSleeping();
+    }
+
     /** Waits for all background tasks, so that a clock advance does not outrun them. Returns true if there were any. */
     abstract boolean awaitBackgroundTasks();
 

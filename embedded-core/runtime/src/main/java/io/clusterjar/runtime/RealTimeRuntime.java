@@ -391,6 +391,27 @@ public final class RealTimeRuntime extends NodeRuntime {
         backgroundTasks.submit(task);
     }
 
+    /**
+     * In production, runs the completion on this thread if the loops are asleep. A durable write then needs two thread
+     * handoffs instead of four, and a disk that hangs still blocks neither a loop nor the caller.
+     */
+    @Override
+    void runQueued(EventLoop loop) {
+        boolean ran = false;
+        try {
+            if (production && tryEnterInProcess()) {
+                exitInProcess();
+                ran = true;
+            }
+        } catch (RuntimeClosedException closed) {
+            ran = true; // no node is left to receive the completion
+        } finally {
+            if (!ran) {
+                loop.wakeupIfSleeping();
+            }
+        }
+    }
+
     @Override
     boolean awaitBackgroundTasks() {
         return backgroundTasks.awaitIdle();
