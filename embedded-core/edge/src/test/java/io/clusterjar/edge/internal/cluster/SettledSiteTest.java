@@ -3,17 +3,19 @@ package io.clusterjar.edge.internal.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.CrashMode;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The drivers of a settled site send few requests, and still notice a fault soon. */
+/** The drivers of a settled site send few requests, and still react soon to a change. */
 class SettledSiteTest {
     private static final int NODES = 9;
 
@@ -77,6 +79,23 @@ class SettledSiteTest {
             site.run(SettledSite.MAX_AGE_MS + 4000);
 
             assertThat(site.health(0).reasons()).anyMatch(text -> text.contains("refused"));
+        }
+    }
+
+    /** Two replicas move. Gossip and the patience of the planner would need more than three node timeouts for that. */
+    @Test
+    void shouldAddAMachineWithoutWaitingForGossip() {
+        try (SimulatedSite site = new SimulatedSite(1, 4, 3, 2, ServerVersion.REDIS_7_2)) {
+            IntStream.range(0, 3).forEach(machine -> site.start(machine, false));
+            site.awaitPlacement(3);
+            site.run(2 * ClusterDriver.SETTLING_MS);
+            site.start(3, false);
+            long startMs = site.nowMs();
+
+            site.resize(0, 3, true);
+
+            assertThat(site.nowMs() - startMs).as(site::describe).isLessThan(15_000);
+            assertThat(site.misplacement(4)).isEmpty();
         }
     }
 
