@@ -72,6 +72,7 @@ public final class Benchmarks {
                     case APPLICATION -> new ScenarioSections(jvms, options.sizes()).writeApplications(report);
                     case CHRONICLE -> new ScenarioSections(jvms, options.sizes()).writeChronicle(report);
                     case EDGE -> new EdgeSection(jvms, options.sizes()).write(report);
+                    case SITE -> new SiteSection(jvms, options.sizes()).write(report);
                     case SEARCH -> new ScenarioSections(jvms, options.sizes()).writeSearch(report);
                 }
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);

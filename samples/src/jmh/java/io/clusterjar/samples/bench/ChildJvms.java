@@ -168,7 +168,7 @@ final class ChildJvms implements AutoCloseable {
         return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static Map<String, Double> figures(List<String> lines) {
+    static Map<String, Double> figures(List<String> lines) {
         Map<String, Double> figures = new LinkedHashMap<>();
         for (String line : lines) {
             if (line.startsWith(FIGURE)) {

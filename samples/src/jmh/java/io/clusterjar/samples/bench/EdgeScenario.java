@@ -1,7 +1,6 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.edge.EdgeRedis;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,17 +27,14 @@ final class EdgeScenario {
     private EdgeScenario() {}
 
     /** {@code serve DIRECTORY PORT} runs until the input ends. {@code latency DIRECTORY SIDECAR_PORT BLOCKS} reports. */
-    public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
+    public static void main(String[] args) throws Exception {
         var builder = EdgeRedis.builder(Path.of(args[1]))
                 .config("appendfsync", "always")
                 .config("auto-aof-rewrite-percentage", "0");
         int port = Integer.parseInt(args[2]);
         if (args[0].equals("serve")) {
             try (EdgeRedis edge = builder.port(port).start()) {
-                System.out.println(edge.port());
-                while (System.in.read() >= 0) {
-                    System.out.println(UsedHeap.usedBytes());
-                }
+                EdgeProcess.serve(edge.port(), words -> UsedHeap.usedBytes());
             }
         } else {
             try (EdgeRedis edge = builder.start()) {
@@ -84,7 +80,7 @@ final class EdgeScenario {
     }
 
     /** Alternates between the servers, so that both meet the same state of the disk and of the machine. */
-    private static void compare(String name, int threads, int blocks, IntConsumer embedded, IntConsumer sidecar)
+    static void compare(String name, int threads, int blocks, IntConsumer embedded, IntConsumer sidecar)
             throws InterruptedException, ExecutionException {
         Samples embeddedUs = new Samples();
         Samples sidecarUs = new Samples();

@@ -1,9 +1,7 @@
 package io.clusterjar.samples.bench;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,8 +13,6 @@ import redis.clients.jedis.Jedis;
 /** Measures an edge application beside a Redis sidecar with the same fsync policy. */
 final class EdgeSection {
     private static final int MAX_RECOVERIES = 3;
-    private static final long IDLE_MS_PER_ROUND = 1600;
-    private static final long SETTLE_MS_PER_ROUND = 400;
     private static final double MIB = 1 << 20;
 
     private final ChildJvms jvms;
@@ -40,7 +36,7 @@ final class EdgeSection {
                 `EdgeRedis` with its in-process client, beside a sidecar that Jedis reaches over loopback TCP. Both use
                 `appendfsync always` on one disk. A latency is the median of the means of alternating blocks. A recovery
                 follows `kill -9` with %s string keys, and lasts from the launch of the process to the first reply. The
-                idle figures are taken with those keys, and include the whole JVM.
+                idle figures are taken with those keys once the JIT is quiet, and include the whole JVM.
                 """.formatted(Report.count(sizes.keys())));
         rows.add(List.of("Measurement", "clusterjar", Servers.nameOf(Servers.REDIS), "Ratio"));
         latencies();
@@ -111,23 +107,15 @@ final class EdgeSection {
         }
     }
 
-    private void idle(Store application, Store sidecar) throws IOException, InterruptedException {
-        Thread.sleep(SETTLE_MS_PER_ROUND * sizes.rounds());
-        long idleMs = IDLE_MS_PER_ROUND * sizes.rounds();
-        long applicationNs = cpuNs(application);
-        long sidecarNs = cpuNs(sidecar);
-        Thread.sleep(idleMs);
+    private void idle(Application application, Store sidecar) throws IOException, InterruptedException {
+        IdleCost idle = IdleCost.measure(application.running(), List.of(sidecar.process()), sizes);
         add(
-                "Idle CPU time per second",
+                idle.cpuTitle(),
                 "%.1f ms",
-                (cpuNs(application) - applicationNs) / 1e3 / idleMs,
-                (cpuNs(sidecar) - sidecarNs) / 1e3 / idleMs);
+                idle.application().cpuMs(),
+                idle.servers().cpuMs());
         add("Resident memory", "%.0f MiB", residentBytes(application) / MIB, residentBytes(sidecar) / MIB);
         add("Live heap, or `used_memory`", "%.0f MiB", application.usedBytes() / MIB, sidecar.usedBytes() / MIB);
-    }
-
-    private static long cpuNs(Store store) {
-        return store.process().info().totalCpuDuration().orElseThrow().toNanos();
     }
 
     /** Returns NaN on systems other than Linux. */
@@ -169,7 +157,7 @@ final class EdgeSection {
 
     private final class Application implements Store {
         private final Path directory;
-        private @Nullable Process process;
+        private @Nullable EdgeProcess running;
         private int port;
 
         Application(Path directory) {
@@ -179,13 +167,16 @@ final class EdgeSection {
         @Override
         public int restart() throws IOException {
             close();
-            List<String> command = jvms.command(
-                    classPath, List.of(), EdgeScenario.class, "serve", directory, RedisProcesses.freePort());
-            process = new ProcessBuilder(command)
-                    .redirectError(directory.resolve("log").toFile())
-                    .start();
-            port = (int) readNumber();
+            running = new EdgeProcess(
+                    jvms.command(
+                            classPath, List.of(), EdgeScenario.class, "serve", directory, RedisProcesses.freePort()),
+                    directory.resolve("log"));
+            port = (int) running.readNumber();
             return port;
+        }
+
+        EdgeProcess running() {
+            return Objects.requireNonNull(running);
         }
 
         @Override
@@ -195,29 +186,18 @@ final class EdgeSection {
 
         @Override
         public Process process() {
-            return Objects.requireNonNull(process);
+            return running().process();
         }
 
         @Override
         public long usedBytes() throws IOException {
-            process().getOutputStream().write(ServerScenario.HEAP);
-            process().getOutputStream().flush();
-            return readNumber();
-        }
-
-        private long readNumber() throws IOException {
-            BufferedReader output = process().inputReader(StandardCharsets.US_ASCII);
-            String line = output.readLine();
-            if (line == null) {
-                throw new IOException("The edge application exited:\n" + Files.readString(directory.resolve("log")));
-            }
-            return Long.parseLong(line);
+            return running().ask("heap");
         }
 
         @Override
         public void close() {
-            if (process != null) {
-                process.destroyForcibly().onExit().join();
+            if (running != null) {
+                running.close();
             }
         }
     }

@@ -96,8 +96,8 @@ final class GossipSection {
                 redis.awaitPongs(); // so that the next node is not offered the same ports
                 clients.add(RedisProcesses.connect(port));
             }
-            redis.createCluster();
-            redis.awaitReplicas();
+            redis.createCluster(1);
+            redis.awaitReplicas(nodes / 2);
             long packetsBefore = packets(clients);
             long startNs = System.nanoTime();
             double beforeUs = cpuUs(clients);

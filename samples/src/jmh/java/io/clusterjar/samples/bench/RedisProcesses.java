@@ -88,21 +88,20 @@ final class RedisProcesses implements AutoCloseable {
     }
 
     /**
-     * Forms a cluster with one replica per master, and waits until all nodes report {@code cluster_state:ok}.
+     * Forms a cluster with {@code replicas} for each master, and waits until all nodes report {@code cluster_state:ok}.
      */
-    void createCluster() throws IOException, InterruptedException {
+    void createCluster(int replicas) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("redis-cli", "--cluster", "create"));
         ports.forEach(port -> command.add("127.0.0.1:" + port));
-        command.addAll(List.of("--cluster-replicas", "1", "--cluster-yes"));
+        command.addAll(List.of("--cluster-replicas", "" + replicas, "--cluster-yes"));
         run(command.toArray(String[]::new));
         for (int port : ports) {
             awaitReply(port, "cluster_state:ok", "CLUSTER INFO");
         }
     }
 
-    /** Waits until the replicas of {@link #createCluster} have synchronised, and every node knows their roles. */
-    void awaitReplicas() throws IOException, InterruptedException {
-        int replicas = ports.size() / 2;
+    /** Waits until this number of replicas has synchronised, and every node knows their roles. */
+    void awaitReplicas(int replicas) throws IOException, InterruptedException {
         for (int port : ports) {
             try (Jedis client = connect(port)) {
                 await(
@@ -113,7 +112,7 @@ final class RedisProcesses implements AutoCloseable {
         }
     }
 
-    private static void awaitReply(int port, String expected, String request) throws IOException, InterruptedException {
+    static void awaitReply(int port, String expected, String request) throws IOException, InterruptedException {
         await("port " + port + " to reply with " + expected, () -> repliesWith(port, expected, request));
     }
 
@@ -142,6 +141,11 @@ final class RedisProcesses implements AutoCloseable {
     /** Returns the process that was started first. */
     Process first() {
         return processes.get(0);
+    }
+
+    /** Returns the process that listens on a port. */
+    Process at(int port) {
+        return processes.get(ports.lastIndexOf(port));
     }
 
     /** Returns the total CPU time of the processes. */

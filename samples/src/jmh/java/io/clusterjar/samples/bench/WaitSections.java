@@ -42,7 +42,7 @@ final class WaitSections {
                 redis.start(Servers.REDIS, "--cluster-enabled", "yes");
             }
             redis.awaitPongs();
-            redis.createCluster();
+            redis.createCluster(1);
             return (System.nanoTime() - startNs) / 1e6;
         }
     }
