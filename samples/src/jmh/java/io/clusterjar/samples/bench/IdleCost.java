@@ -20,7 +20,7 @@ record IdleCost(Usage application, Usage servers, boolean jitQuiet) {
 
     /** The two lines of {@code ss}: the local address, the peer's, the process and the bytes sent. */
     private static final Pattern SOCKET =
-            Pattern.compile("(\\S+:\\d+) +(\\S+:\\d+) +users:.*?pid=(\\d+).*\\n(?:.* bytes_sent:(\\d+))?");
+            Pattern.compile("(?m)^\\d+ +\\d+ +(\\S+) +(\\S+) +users:.*?pid=(\\d+).*\\n(?:.*? bytes_sent:(\\d+))?");
 
     /**
      * The resources that some processes have used.
