@@ -12,12 +12,10 @@ public final class ReservedKeys {
     public static final String UNFINISHED_RESTORE_REASON = "a restore has not finished, so the data may be incomplete."
             + " Repeat the restore, or delete the key " + UNFINISHED_RESTORE + " to keep the data";
 
-    private static final String OUTBOX_PREFIX = "clusterjar:outbox:";
-
     private ReservedKeys() {}
 
     public static boolean contains(byte[] key) {
-        return startsWith(key, OUTBOX_PREFIX)
+        return startsWith(key, EventKeys.PREFIX)
                 || (key.length == UNFINISHED_RESTORE.length() && startsWith(key, UNFINISHED_RESTORE));
     }
 

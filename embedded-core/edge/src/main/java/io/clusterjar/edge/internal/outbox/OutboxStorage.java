@@ -83,7 +83,6 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
             throw e;
         }
         machine = started;
-        started.removeShutdownHook(); // the owner closes it, after the forwarder
         monitor.liveness().include(started.monitor().liveness());
         if (hasDamagedFiles()) {
             reportDamage();
