@@ -1,22 +1,22 @@
 package io.clusterjar.edge;
 
-import java.util.Map;
-import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.engine.site.EventKeys;
-import io.clusterjar.edge.internal.outbox.OutboxService;
-import io.clusterjar.edge.internal.outbox.KeyEvent;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.edge.internal.client.CallOptions;
 import io.clusterjar.edge.internal.client.SessionPool;
+import io.clusterjar.edge.internal.outbox.KeyEvent;
+import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.engine.client.EvalArgs;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.engine.site.EventKeys;
+import io.clusterjar.engine.util.Bytes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -186,7 +186,8 @@ public final class EdgeClient {
         try {
             RespValue reply = sessions.execute(command, options);
             if (reply instanceof RespValue.ErrorReply error && error.code().equals(EventKeys.FULL)) {
-                throw new OutboxFullException(error.text().substring(EventKeys.FULL.length()).strip());
+                throw new OutboxFullException(
+                        error.text().substring(EventKeys.FULL.length()).strip());
             }
             return reply;
         } catch (IOException e) {

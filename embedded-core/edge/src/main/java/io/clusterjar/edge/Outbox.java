@@ -1,7 +1,7 @@
 package io.clusterjar.edge;
 
-import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.engine.util.Bytes;
 import java.time.Duration;

@@ -9,13 +9,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
-import io.clusterjar.testing.RespClient;
-import io.clusterjar.testing.RealRedis;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisErrorException;
+import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.RespClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +66,8 @@ class EventWithWriteTest {
                     .isInstanceOf(RedisErrorException.class);
             with(edge, -4).eval("return redis.call('GET', KEYS[1])", List.of("stock"));
             edge.client().set("other", "without an event");
-            assertThat(with(edge, 1).eval("redis.call('DECR', KEYS[1]) return redis.call('DECR', KEYS[1])", List.of("stock")))
+            assertThat(with(edge, 1)
+                            .eval("redis.call('DECR', KEYS[1]) return redis.call('DECR', KEYS[1])", List.of("stock")))
                     .isEqualTo(5L);
             assertThatThrownBy(() -> with(edge, 2).eval("redis.call('DECR', KEYS[1]) error('late')", List.of("stock")))
                     .hasMessageContaining("late");
@@ -85,8 +86,9 @@ class EventWithWriteTest {
             with(edge, -1).execute("BLPOP", "jobs", "0.01");
             CompletableFuture<Object> popped =
                     CompletableFuture.supplyAsync(() -> with(edge, 0).execute("BLPOP", "jobs", "0"));
-            central.await().until("it blocks", () -> String.valueOf(edge.client().execute("INFO", "clients"))
-                    .contains("blocked_clients:1"));
+            central.await()
+                    .until("it blocks", () -> String.valueOf(edge.client().execute("INFO", "clients"))
+                            .contains("blocked_clients:1"));
             edge.client().execute("RPUSH", "jobs", "first");
             assertThat(popped.get()).isEqualTo(List.of("jobs", "first"));
             with(edge, 1).eval("redis.call('INCR', KEYS[1]) for i = 1, 3e6 do local x = i % 7 end", List.of("count"));
@@ -139,11 +141,16 @@ class EventWithWriteTest {
             Upstream upstream = Upstream.at("127.0.0.1", real.port()).user("shop", "secret");
             try (EdgeRedis edge =
                     EdgeRedis.builder(directory).outbox(upstream, "events").start()) {
-                edge.client().waitingForMajority().withEvent(Map.of("sold", "tea")).execute("DECR", "stock:tea");
+                edge.client()
+                        .waitingForMajority()
+                        .withEvent(Map.of("sold", "tea"))
+                        .execute("DECR", "stock:tea");
                 drain(edge);
             }
 
-            assertThat(admin.call("XRANGE", "events", "-", "+")).containsOnlyOnce("sold").contains("tea");
+            assertThat(admin.call("XRANGE", "events", "-", "+"))
+                    .containsOnlyOnce("sold")
+                    .contains("tea");
         }
     }
 

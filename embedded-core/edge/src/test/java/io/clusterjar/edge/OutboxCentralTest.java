@@ -10,7 +10,6 @@ import static io.clusterjar.edge.OutboxFixture.received;
 import static io.clusterjar.edge.OutboxFixture.upstream;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
@@ -23,6 +22,7 @@ import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

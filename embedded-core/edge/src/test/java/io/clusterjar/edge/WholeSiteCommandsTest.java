@@ -82,7 +82,8 @@ class WholeSiteCommandsTest {
     @Test
     void shouldLoadScriptsAndFunctionsOnAllShards() {
         String sha = (String) client.execute("SCRIPT", "LOAD", "return 7");
-        client.execute("FUNCTION", "LOAD", "#!lua name=shop\nredis.register_function('eight', function() return 8 end)");
+        client.execute(
+                "FUNCTION", "LOAD", "#!lua name=shop\nredis.register_function('eight', function() return 8 end)");
 
         assertThat(KEYS).allSatisfy(key -> {
             assertThat(client.execute("EVALSHA", sha, "1", key)).isEqualTo(7L);

@@ -33,7 +33,9 @@ public final class MachineGuard implements ReplicationGuard {
 
     @Override
     public @Nullable CallOutcome run(EngineCall call) {
-        String request = call.args().count() == 3 && call.args().is(1, SiteRequest.OPTION) ? call.args().text(2) : "";
+        String request = call.args().count() == 3 && call.args().is(1, SiteRequest.OPTION)
+                ? call.args().text(2)
+                : "";
         if (request.equals(SiteRequest.EVENTS.name())) {
             if (replication.isLoading()) {
                 throw new CommandError("LOADING Redis is loading the dataset in memory");
@@ -43,8 +45,7 @@ public final class MachineGuard implements ReplicationGuard {
             return null;
         }
         try {
-            return confirmations.confirm(
-                    call, Long.parseLong(request.substring(CONFIRM.length())));
+            return confirmations.confirm(call, Long.parseLong(request.substring(CONFIRM.length())));
         } catch (NumberFormatException e) {
             throw CommandError.syntax();
         }

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.site;
 
-import java.util.Arrays;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.ClusterGuard;
 import io.clusterjar.engine.cluster.gossip.ClaimRules;
@@ -19,6 +18,7 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
 import io.clusterjar.engine.scripting.ScriptingService;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.clusterjar.edge.internal.client;
 
-import java.util.function.Supplier;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.site.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param majority true if a majority of the copies must store it too
  * @param event returns a new stored event for each write, or is null
  */
-public record CallOptions(Duration timeout, int replicas, boolean fsync, boolean majority, @Nullable Supplier<byte[]> event) {
+public record CallOptions(
+        Duration timeout,
+        int replicas,
+        boolean fsync,
+        boolean majority,
+        @Nullable Supplier<byte[]> event) {
     public static final CallOptions DEFAULT = new CallOptions(Duration.ofSeconds(30), 0, false, false, null);
 
     public CallOptions {

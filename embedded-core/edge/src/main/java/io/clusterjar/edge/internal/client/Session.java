@@ -1,10 +1,9 @@
 package io.clusterjar.edge.internal.client;
 
-import java.util.Objects;
-import io.clusterjar.engine.site.EventKeys;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.engine.site.EventKeys;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.Route;
@@ -15,6 +14,7 @@ import io.clusterjar.internal.launch.RequestClassifier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**

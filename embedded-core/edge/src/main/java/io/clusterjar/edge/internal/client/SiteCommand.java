@@ -90,7 +90,8 @@ enum SiteCommand {
                         : keys.get(ThreadLocalRandom.current().nextInt(keys.size()))
                                 .value();
             }
-            case EVENTS -> new RespValue.Array(replies.stream().map(Reply::value).toList());
+            case EVENTS ->
+                new RespValue.Array(replies.stream().map(Reply::value).toList());
             case LOAD, WRITE, FORWARDED_WRITE, SCAN -> first.value();
         };
     }

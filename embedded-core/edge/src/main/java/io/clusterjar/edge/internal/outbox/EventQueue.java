@@ -90,7 +90,8 @@ final class EventQueue implements AutoCloseable {
     /** Stores the addresses if they have changed. */
     void store(CentralNodes nodes) {
         String text = nodes.text();
-        locked(() -> nodes.isLearned() && !text.equals(state(CENTRAL_NODES))
+        locked(() -> nodes.isLearned()
+                && !text.equals(state(CENTRAL_NODES))
                 && client().execute("HSET", STATE, CENTRAL_NODES, text) != null);
     }
 

@@ -110,7 +110,8 @@ final class Forwarder implements AutoCloseable {
         // Network errors vary during one outage, so they count as one failure.
         String kind = isLocal ? "storage" : cause instanceof CentralStream.RejectedException ? reason : "network";
         if (!kind.equals(failure)) {
-            monitor.warn(EdgeEvent.Type.OUTBOX, null, message + ". It keeps " + delivery.pending() + " events and retries");
+            monitor.warn(
+                    EdgeEvent.Type.OUTBOX, null, message + ". It keeps " + delivery.pending() + " events and retries");
             failure = kind;
         }
     }

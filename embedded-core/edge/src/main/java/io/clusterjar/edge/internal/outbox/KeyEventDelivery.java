@@ -147,7 +147,8 @@ public final class KeyEventDelivery implements Delivery {
                 Integer.toString(released.size()));
         command.addAll(EventQueue.words(released.toArray(String[]::new)));
         for (KeyEvent event : events) {
-            command.addAll(EventQueue.words(event.id(), Integer.toString(event.fields().size())));
+            command.addAll(
+                    EventQueue.words(event.id(), Integer.toString(event.fields().size())));
             command.addAll(event.fields());
         }
         boolean countsLosses = !releaseRepeated;

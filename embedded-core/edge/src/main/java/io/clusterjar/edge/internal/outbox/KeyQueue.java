@@ -1,6 +1,5 @@
 package io.clusterjar.edge.internal.outbox;
 
-import org.jspecify.annotations.Nullable;
 import io.clusterjar.edge.internal.outbox.CentralStream.RejectedException;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.site.EventBacklog;
@@ -13,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The events that one node stores beside its keys. Used by one thread, except for {@link #size} and {@link #hasEvents}. */
 public final class KeyQueue implements AutoCloseable {
@@ -26,7 +26,8 @@ public final class KeyQueue implements AutoCloseable {
      * Returns keys and entries in turn. It also writes, so that its confirmation needs the replicas. A master that has
      * been replaced could otherwise confirm events that its successor has delivered long ago.
      */
-    private static final String READ = FLAGS + """
+    private static final String READ = FLAGS
+            + """
             local found, bytes = {}, 0
             for _, key in ipairs(ARGV) do
               local index = 0
@@ -44,7 +45,7 @@ public final class KeyQueue implements AutoCloseable {
             end
             return found
             """.replace("MAX_EVENTS", Integer.toString(Batch.MAX_EVENTS))
-            .replace("MAX_BYTES", Integer.toString(Batch.MAX_BYTES));
+                    .replace("MAX_BYTES", Integer.toString(Batch.MAX_BYTES));
 
     /** Takes keys and IDs in turn, and returns the IDs of the events that it has deleted. */
     private static final String REMOVE = FLAGS + """
@@ -116,8 +117,9 @@ public final class KeyQueue implements AutoCloseable {
     List<String> remove(List<KeyEvent> events) throws RejectedException {
         List<String> arguments = new ArrayList<>();
         events.forEach(event -> arguments.addAll(List.of(event.key(), event.id())));
-        List<String> removed =
-                runConfirmed(REMOVE, arguments).elements().stream().map(Reply::text).toList();
+        List<String> removed = runConfirmed(REMOVE, arguments).elements().stream()
+                .map(Reply::text)
+                .toList();
         size = Math.max(0, size - removed.size());
         return removed;
     }

@@ -1,26 +1,26 @@
 package io.clusterjar.edge.internal.outbox;
 
-import java.util.concurrent.CountDownLatch;
-import java.io.IOException;
-import io.clusterjar.internal.client.Reply;
-import io.clusterjar.engine.site.SiteRequest;
-import io.clusterjar.engine.site.EventBacklog;
-import io.clusterjar.engine.client.RequestArgs;
-import io.clusterjar.edge.internal.client.SessionPool;
-import io.clusterjar.edge.internal.client.CallOptions;
-import java.util.concurrent.TimeUnit;
-import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.OutboxFullException;
+import io.clusterjar.edge.internal.client.CallOptions;
+import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.site.EventBacklog;
+import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.internal.client.Reply;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.os.NameResolver;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** A running outbox: its queue, its forwarder, and their health and meters. Thread-safe. */
 public final class OutboxService implements AutoCloseable {
@@ -92,7 +92,13 @@ public final class OutboxService implements AutoCloseable {
     public static OutboxService start(Machine machine, OutboxSettings settings) {
         OutboxStorage storage = machine.closeLater(new OutboxStorage(machine.settings(), machine.monitor()));
         OutboxService service = new OutboxService(
-                storage, machine.nodes(), settings, machine.names(), machine.monitor(), PRIVATE_POLL_MS, storage::recheckDamage);
+                storage,
+                machine.nodes(),
+                settings,
+                machine.names(),
+                machine.monitor(),
+                PRIVATE_POLL_MS,
+                storage::recheckDamage);
         try {
             service.queue.open();
             service.queue.restore(service.centralNodes);
@@ -111,7 +117,8 @@ public final class OutboxService implements AutoCloseable {
     public static OutboxService onSharedNode(ClusterNode node, OutboxSettings settings, Monitor monitor) {
         NameResolver names =
                 Handles.server(node).deployment().launcher().runtime().names();
-        OutboxService service = new OutboxService(() -> node, List.of(), settings, names, monitor, SHARED_POLL_MS, () -> {});
+        OutboxService service =
+                new OutboxService(() -> node, List.of(), settings, names, monitor, SHARED_POLL_MS, () -> {});
         service.queue.open();
         service.queue.restore(service.centralNodes);
         service.forwarder.start();

@@ -18,11 +18,7 @@ final class QueueDelivery implements Delivery {
     private String copiedSender = "";
 
     QueueDelivery(
-            EventQueue queue,
-            CentralStream central,
-            long pollMs,
-            Consumer<String> warnings,
-            Runnable onDelivery) {
+            EventQueue queue, CentralStream central, long pollMs, Consumer<String> warnings, Runnable onDelivery) {
         this.queue = queue;
         this.central = central;
         this.pollMs = pollMs;

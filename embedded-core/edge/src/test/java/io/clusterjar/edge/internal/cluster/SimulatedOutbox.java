@@ -2,10 +2,6 @@ package io.clusterjar.edge.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.Supplier;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.CompletableFuture;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.access.Handles;
@@ -16,6 +12,10 @@ import io.clusterjar.internal.launch.InProcessConnections;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 
 /** The delivery of events on every machine of a simulated site, over a link that loses requests and replies, or stalls. */
 final class SimulatedOutbox implements AutoCloseable {

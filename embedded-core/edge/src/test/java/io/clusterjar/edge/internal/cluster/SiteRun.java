@@ -1,11 +1,11 @@
 package io.clusterjar.edge.internal.cluster;
 
-import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.internal.cluster.SiteWorkload.Violation;
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.config.QueueLimits;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;

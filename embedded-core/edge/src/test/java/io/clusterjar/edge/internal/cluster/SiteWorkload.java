@@ -1,14 +1,12 @@
 package io.clusterjar.edge.internal.cluster;
 
-import java.util.TreeMap;
-import java.util.Map;
-import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.edge.internal.outbox.KeyEvent;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.internal.client.CallOptions;
 import io.clusterjar.edge.internal.client.SessionPool;
+import io.clusterjar.edge.internal.outbox.KeyEvent;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.launch.InProcessConnections;
 import java.io.IOException;
@@ -17,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * A writer on every machine of a simulated site, and the checks of the guarantee. Each write adds a new value to a set,

@@ -3,7 +3,6 @@ package io.clusterjar.edge.internal.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.StandardCharsets;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
@@ -15,6 +14,7 @@ import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +69,8 @@ class KeyEventDeliveryTest {
     }
 
     private KeyEventDelivery delivery(KeyEventDelivery.Central link) {
-        KeyQueue queue = new KeyQueue(Handles.server(EdgeHandles.deployment(edge).node(0)));
+        KeyQueue queue =
+                new KeyQueue(Handles.server(EdgeHandles.deployment(edge).node(0)));
         return new KeyEventDelivery(List.of(queue), "events", link, () -> nowMs, lost -> {});
     }
 
