@@ -27,9 +27,9 @@ import java.util.stream.IntStream;
  * name, each machine has the name of its first node, such as {@code node-1}. That name follows the fault
  * {@code address}, and the fault {@code dns} applies to it.
  *
- * <p>The nodes keep their files in memory and listen on free loopback ports, so {@code bind}, {@code port}, {@code tls}
- * and {@code chronicle} do not apply. A node that crashes stays down until the test restarts it. Only an outbox uses the
- * directory, in a subdirectory for each machine.
+ * <p>The nodes keep their files in memory and listen on free loopback ports, so {@code bind}, {@code port}, {@code tls},
+ * {@code http}, {@code backups} and {@code chronicle} do not apply. A node that crashes stays down until the test
+ * restarts it. Only an outbox uses the directory, in a subdirectory for each machine.
  *
  * @since 0.2.0
  */
