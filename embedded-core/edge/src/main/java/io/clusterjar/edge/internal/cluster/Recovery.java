@@ -38,6 +38,8 @@ final class Recovery {
         for (NodeReport node : seen.reports()) {
             if (recovery.replaceIfDemoted(node)) {
                 pending = "the master " + node.address() + " has become a replica, and has no successor yet";
+            } else if (pending.isEmpty()) {
+                pending = recovery.restoreIfLastCopy(node);
             }
         }
         if (pending.isEmpty() && !recovery.steps.isEmpty()) {
@@ -74,6 +76,29 @@ final class Recovery {
                     .after(1));
         }
         return newest != null;
+    }
+
+    /**
+     * Handles a master whose disk is from its time as a replica, and whose former master does not answer. The site knows
+     * that this copy is outdated, so it takes over only if all others are lost. Returns the reason, or an empty string.
+     */
+    private String restoreIfLastCopy(NodeReport node) {
+        ClusterNodesEntry former = node.entry(node.self().masterId());
+        if (former == null
+                || former.slots().isEmpty()
+                || seen.report(former.id()) != null
+                || Stream.concat(seen.owners().stream(), seen.lostNodes().stream())
+                        .anyMatch(owner -> Observation.overlap(owner, former))) {
+            return "";
+        }
+        String reason = "the master of " + Observation.nameOf(former) + " has returned with an outdated disk";
+        if (!seen.isLost(former.id()) || !seen.replicasOf(node.id()).isEmpty() || !seen.hasQuorum()) {
+            return reason + ", and no other copy is reachable. " + Leadership.REMEDY;
+        }
+        steps.add(
+                Step.of(node, "continues with an outdated disk, because no other copy is left", "FAILOVER", "TAKEOVER")
+                        .after(1));
+        return reason;
     }
 
     /** Returns false also if the shard has a record of its slots, which then decides between the claims. */

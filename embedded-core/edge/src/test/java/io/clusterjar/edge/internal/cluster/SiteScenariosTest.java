@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.edge.EdgeHealth;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The statements of the guide about a site, one at a time. */
@@ -138,6 +140,48 @@ class SiteScenariosTest {
             assertConfirms(site, workload);
             site.run(2000);
             assertThat(site.health(0).reasons()).containsExactly(Placement.TOO_FEW_MACHINES);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_7_2, true", "REDIS_7_2, false", "VALKEY_9_1, true", "VALKEY_9_1, false"})
+    void shouldNameTheRemedyWhenAMasterReturnsAsTheReplicaOfAMissingMachine(ServerVersion version, boolean returns)
+            throws InterruptedException {
+        try (SimulatedSite site = new SimulatedSite(1, 3, 3, 1, version)) {
+            IntStream.range(0, 3).forEach(machine -> site.start(machine, false));
+            site.awaitPlacement(3);
+            SiteWorkload workload = confirmEveryKey(site);
+            ClusterNode replica = site.nodes(0).stream()
+                    .filter(node -> !node.isMaster())
+                    .findFirst()
+                    .orElseThrow();
+            int other = site.machineOf(replica.master().orElseThrow());
+            Fault oldCopy = site.cluster.inject(FaultSpec.parse("rollback-disk node-1,node-2"));
+            assertThat(site.close(other)).isEmpty();
+            site.start(other, false);
+            site.run(6000);
+            assertConfirms(site, workload);
+            assertThat(replica.isMaster()).isTrue();
+
+            site.crash(other, CrashMode.POWER_LOSS);
+            site.crash(0, CrashMode.POWER_LOSS);
+            oldCopy.close();
+            site.start(0, false);
+            site.run(120_000);
+
+            assertThat(site.health(0).reasons())
+                    .as(site::describe)
+                    .anyMatch(reason -> reason.contains("outdated disk") && reason.contains("edge accept-data-loss"));
+            if (returns) {
+                site.start(other, false);
+                site.awaitPlacement(3);
+                workload.checkSafety();
+            } else {
+                site.acceptDataLoss(0);
+            }
+            site.run(10_000);
+            assertThat(SiteWorkload.KEYS)
+                    .allSatisfy(key -> assertThat(workload.write(0, key, false)).isEmpty());
         }
     }
 
