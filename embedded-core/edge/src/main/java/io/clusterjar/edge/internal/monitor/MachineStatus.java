@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * What a machine reports about itself over its Redis port. A number that is unknown or does not apply is {@link
  * #UNKNOWN}, and such a text is empty.
  *
- * <p>The reply has names and values in turn. {@code reason} and {@code peer} repeat, and each {@code node} begins the
+ * <p>The reply has names and values in turn. "reason" and "peer" repeat, and each "node" begins the
  * values of a node. A reader ignores the names that it does not know.
  *
  * @param outboxEvents the events that wait for delivery
