@@ -20,7 +20,7 @@ class ReleasedSettingNamesTest {
 
     /** The literals that have the form of a setting, but that users do not set. */
     private static final Set<String> NOT_SETTINGS =
-            Set.of("clusterjar.edge", "clusterjar.instance", "clusterjar.jar", "CLUSTERJAR_DAEMON");
+            Set.of("clusterjar.edge", "clusterjar.event", "clusterjar.instance", "clusterjar.jar", "CLUSTERJAR_DAEMON");
 
     private static final Path SPRING_METADATA =
             Repository.ROOT.resolve("embedded-spring/src/main/resources/META-INF/spring-configuration-metadata.json");
