@@ -3,6 +3,7 @@ package io.clusterjar.engine.node;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.Pauses;
+import io.clusterjar.engine.site.ReservedKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param pause the longest active pause, or null
  * @param fsyncMs the time for which an fsync of the AOF has been running, or 0
  * @param repliesAwaitFsync true with {@code appendfsync always}
+ * @param unfinishedRestore true while a restore runs, and after one was interrupted
  */
 public record WriteObstacles(
         boolean heapFull,
@@ -22,8 +24,9 @@ public record WriteObstacles(
         boolean maxClientsReached,
         @Nullable Pause pause,
         long fsyncMs,
-        boolean repliesAwaitFsync) {
-    public static final WriteObstacles NONE = new WriteObstacles(false, false, false, null, 0, false);
+        boolean repliesAwaitFsync,
+        boolean unfinishedRestore) {
+    public static final WriteObstacles NONE = new WriteObstacles(false, false, false, null, 0, false, false);
 
     /**
      * A pause of the clients.
@@ -44,7 +47,8 @@ public record WriteObstacles(
                 engine.acceptor().isFull(),
                 longestPause(engine.execution().pauses()),
                 parts.aof.pendingSyncMs(),
-                parts.config.text(ConfigKey.APPENDFSYNC).equals("always"));
+                parts.config.text(ConfigKey.APPENDFSYNC).equals("always"),
+                ReservedKeys.hasUnfinishedRestore(engine.dataset().databases()));
     }
 
     private static @Nullable Pause longestPause(Pauses pauses) {

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.engine.node.NodeVitals;
 import io.clusterjar.engine.node.WriteObstacles;
+import io.clusterjar.engine.site.ReservedKeys;
 import io.clusterjar.internal.deployment.OperationalState;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,13 @@ final class ObstacleProblems {
             problems.add(problem(
                     master && obstacles.repliesAwaitFsync(),
                     "an fsync of the AOF has been running for more than " + STALL_MS / 1000 + "s"));
+        }
+        if (obstacles.unfinishedRestore()) {
+            problems.add(problem(
+                    master,
+                    "a restore has not finished, so the data may be incomplete. If none is running, repeat it with"
+                            + " --replace, or delete the key " + ReservedKeys.UNFINISHED_RESTORE
+                            + " to keep the data"));
         }
         return problems;
     }

@@ -8,6 +8,7 @@ import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ public final class LiveRestore {
      *
      * @param keys the keys of the file, including those whose TTL has passed
      * @param oldData the backup of the replaced data, or null if the target was empty
-     * @param warnings the parts of the file that were skipped
+     * @param warnings the parts of the file that were skipped, and whether the old data is incomplete
      */
     public record Result(long keys, @Nullable Path oldData, List<String> warnings) {}
 
@@ -70,7 +71,12 @@ public final class LiveRestore {
             requireReplaceable(target);
             BackupCheck check = BackupCheck.of(file, target.all().get(0));
             requests.repeat(() -> replace(file, TransferRequest.WRITE, false));
-            return new Result(check.keys(), saved ? oldData : null, check.warnings());
+            List<String> warnings = new ArrayList<>(check.warnings());
+            if (saved && wasUnfinished) {
+                warnings.add(oldData + " has only the data of a restore that had not finished. That restore saved the"
+                        + " earlier data, if there was any, to its own file");
+            }
+            return new Result(check.keys(), saved ? oldData : null, warnings);
         } catch (TransferException e) {
             String state = changed ? undo() : "The data is unchanged";
             throw new ClusterjarException("Cannot restore " + file + ": " + e.getMessage() + ". " + state, e);

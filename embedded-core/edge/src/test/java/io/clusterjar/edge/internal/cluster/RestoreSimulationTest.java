@@ -77,12 +77,17 @@ class RestoreSimulationTest extends TransferFixture {
         assertThatThrownBy(this::restore).isInstanceOf(Killed.class);
 
         assertThat(execute("GET", MARKER)).contains(file().toString(), oldData().toString());
+        site.run(1000);
+        assertThat(IntStream.range(0, site.machines()).mapToObj(site::health))
+                .anyMatch(health -> !health.isReady() && health.toString().contains("a restore has not finished"));
         assertThatThrownBy(this::backUp).hasMessageContaining("a restore has not finished");
         assertThatThrownBy(() -> LiveRestore.run(caller(), file(), null))
                 .hasMessageContaining("the data of a restore that has not finished");
         assertThatThrownBy(this::restore).hasMessageContaining("already exists");
 
-        LiveRestore.run(caller(), file(), directory.resolve("partial.rdb"));
+        assertThat(LiveRestore.run(caller(), file(), directory.resolve("partial.rdb"))
+                        .warnings())
+                .anyMatch(warning -> warning.contains("partial.rdb has only the data of a restore"));
         assertIsRestored();
     }
 

@@ -144,19 +144,28 @@ class WriteObstaclesTest {
     }
 
     @Test
+    void shouldNotBeReadyWithThePartialDataOfAnInterruptedRestore() {
+        node.execute("SET", "clusterjar:unfinished-restore", "Restoring shop.rdb");
+        assertThat(healthAfter(300)).startsWith("not ready: node-1: a restore has not finished");
+
+        node.execute("DEL", "clusterjar:unfinished-restore");
+        assertRecovers();
+    }
+
+    @Test
     void shouldCountAnObstacleAsAnOutageOnlyWhereClientsDependOnIt() {
         long stallMs = ObstacleProblems.STALL_MS;
         WriteObstacles all = new WriteObstacles(
-                true, true, false, new WriteObstacles.Pause("SHUTDOWN", false, stallMs), stallMs, true);
+                true, true, false, new WriteObstacles.Pause("SHUTDOWN", false, stallMs), stallMs, true, true);
         assertThat(ObstacleProblems.of(all, true, false))
-                .hasSize(4)
+                .hasSize(5)
                 .allMatch(problem -> problem.impact() == Impact.NOT_READY);
         assertThat(ObstacleProblems.of(all, false, false))
-                .hasSize(4)
+                .hasSize(5)
                 .allMatch(problem -> problem.impact() == Impact.DEGRADED);
 
         WriteObstacles reads =
-                new WriteObstacles(false, false, false, new WriteObstacles.Pause("x", true, stallMs), 0, false);
+                new WriteObstacles(false, false, false, new WriteObstacles.Pause("x", true, stallMs), 0, false, false);
         assertThat(ObstacleProblems.of(reads, false, false))
                 .containsExactly(new Problem(Impact.NOT_READY, "all commands are paused by x"));
         assertThat(ObstacleProblems.of(reads, false, true))
@@ -168,7 +177,7 @@ class WriteObstaclesTest {
     void shouldKnowEveryCheckThatCanRejectAWrite() {
         String dependOnTheClient =
                 "CONNECTION PROTECTED_COMMANDS AUTHENTICATION TRANSACTION PERMISSIONS SUBSCRIPTION REPLICA_LINK";
-        String inHealth = "SLOTS SITE MEMORY DISK AOF REPLICAS ROLE STALENESS LOADING BUSY PAUSE";
+        String inHealth = "SLOTS SITE RESTORE MEMORY DISK AOF REPLICAS ROLE STALENESS LOADING BUSY PAUSE";
 
         assertThat(CommandCheck.Stage.values())
                 .as("a new check needs a reason in the health of an edge machine")
