@@ -56,6 +56,7 @@ class ReasonsPageTest {
             "the thread %",
             "the outbox",
             "ERR Unknown node",
+            "Received fatal alert",
             "CLUSTER FORGET",
             "gives up slots that have moved to another shard",
             "takes the slots %, which an interrupted migration has left without owner",

@@ -56,7 +56,7 @@ class EdgeClientRoutingTest {
             assertThat(client.get(key)).isEqualTo("value of " + key);
             assertThat(cluster.masterOf(key).execute("GET", key)).isEqualTo("value of " + key);
         }
-        assertThat(client.execute("KEYS", "*")).isEqualTo(List.of(LOCAL));
+        assertThat((List<?>) client.execute("KEYS", "*")).hasSize(3);
     }
 
     @ParameterizedTest

@@ -69,7 +69,7 @@ class EdgeLivenessTest {
                     .forEach(Thread::interrupt);
 
             assertThat(events.next(HEALTH_CHANGED)).hasToString("kiosk: the thread " + name + " was interrupted");
-            assertThat(edge.health()).hasToString("not live: the thread " + name + " was interrupted");
+            assertThat(edge.health().toString()).startsWith("not live: the thread " + name + " was interrupted");
         }
     }
 

@@ -80,7 +80,8 @@ final class RestoreCommand implements Callable<Integer> {
         List<String> warnings = new ArrayList<>(restored.warnings());
         Path commands = RemoteData.commandsOf(source);
         if (commands.toFile().length() > 0) {
-            warnings.add("A portable backup has no indexes and rules. Replay " + commands + " with redis-cli -c");
+            warnings.add("A portable backup has no indexes and rules. Replay " + commands
+                    + " with redis-cli -c, on a node that `edge status` lists as a master");
         }
         print(source, restored, warnings);
         return ExitCode.OK;

@@ -24,6 +24,8 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Formation, the cluster bus, replication, the handover and the client's redirects, all over TLS. */
 @Tag("slow")
@@ -113,6 +115,36 @@ class TlsSiteTest {
             for (String counter : Counters.KEYS) {
                 assertThat(site.machines.get(0).client().incr(counter)).isEqualTo(1);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNameTheMismatchAndRefuseToAcceptALossWhenAMachineReturnsWithOtherCredentials(boolean otherCa)
+            throws Exception {
+        try (LoopbackSite site = new LoopbackSite(
+                directory, machine -> machine.password("secret").tls(files.path()))) {
+            site.start();
+            Path data = directory.resolve("machine-2");
+            site.machines.get(2).close();
+            CertificateAuthority issuer = otherCa ? new CertificateAuthority("other") : authority;
+            EdgeRedis returned = EdgeRedis.builder(data)
+                    .port(site.port(2))
+                    .peers(site.peers.toArray(String[]::new))
+                    .password(otherCa ? "secret" : "other")
+                    .tls(new TlsDirectory(directory.resolve("other"))
+                            .write(issue(issuer), issuer)
+                            .path())
+                    .start();
+            site.machines.set(2, returned);
+
+            String mismatch = "the machines have different CAs or logins";
+            for (EdgeRedis machine : site.machines) {
+                Poll.until(
+                        "health names the mismatch",
+                        () -> machine.health().toString().contains(mismatch));
+            }
+            assertThatThrownBy(returned::acceptDataLoss).hasMessageContaining(mismatch);
         }
     }
 

@@ -52,6 +52,11 @@ final class LossAcceptance {
         if (!conflict.isEmpty()) {
             throw new ClusterjarException(FAILURE + conflict);
         }
+        for (String machine : real.missing()) {
+            if (machine.contains(Observer.MISMATCH)) {
+                throw new ClusterjarException(FAILURE + machine + ". Correct that, or stop that machine");
+            }
+        }
         for (NodeReport node : real.reports()) {
             for (ClusterNodesEntry other : node.view()) {
                 if (real.report(other.id()) == null && isAlive(other)) {
@@ -61,7 +66,7 @@ final class LossAcceptance {
         }
         Observation seen = real.withoutTheRest();
         if (seen.lostNodes().isEmpty() && isServed(seen)) {
-            return "";
+            return findClusterDown(seen, access);
         }
         Plan plan = Planner.plan(seen, settings.replicas());
         try {
@@ -74,6 +79,20 @@ final class LossAcceptance {
             return String.valueOf(e.getMessage());
         }
         return plan.isSettled() ? "a slot has no master" : plan.pending();
+    }
+
+    /** A master that was in a minority rejects requests for up to five more seconds. */
+    private static String findClusterDown(Observation seen, NodeAccess access) {
+        for (NodeReport node : seen.reports()) {
+            try {
+                if (!access.require(node.address(), "CLUSTER", "INFO").text().contains("cluster_state:ok")) {
+                    return node.address() + ": the cluster is down";
+                }
+            } catch (IOException e) {
+                return String.valueOf(e.getMessage());
+            }
+        }
+        return "";
     }
 
     private static boolean isAlive(ClusterNodesEntry node) {

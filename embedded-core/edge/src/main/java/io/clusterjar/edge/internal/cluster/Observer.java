@@ -9,6 +9,7 @@ import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,10 +18,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the machines and reads the state of their nodes. Used by one thread at a time. */
 final class Observer {
+    /** Begins the cause for a machine that runs, and must therefore not be given up as lost. */
+    static final String MISMATCH = "it answers, but the machines have different CAs or logins";
+
     /** The time after which a foreign node is asked again whether it belongs to a machine. */
     private static final long PROBE_PERIOD_MS = 10_000;
 
@@ -111,7 +116,7 @@ final class Observer {
                 }
                 reports.add(report(node, keys));
             } catch (IOException e) {
-                problem = problem != null ? problem : node.toBracketedString() + " (" + e.getMessage() + ")";
+                problem = problem != null ? problem : node.toBracketedString() + " (" + describe(e) + ")";
                 if (e instanceof SocketTimeoutException) {
                     break; // each further node would cost another timeout
                 }
@@ -121,6 +126,15 @@ final class Observer {
             missing.add(problem);
         }
         return Peer.at(first, settings.nodeCount(), state);
+    }
+
+    private static String describe(IOException failure) {
+        String text = String.valueOf(failure.getMessage());
+        boolean mismatch = failure instanceof SSLException
+                ? failure.getCause() instanceof CertificateException || text.contains("Received fatal alert")
+                : failure instanceof SocketConnection.ErrorReplyException
+                        && (text.contains("WRONGPASS") || text.contains("NOAUTH"));
+        return mismatch ? MISMATCH + ": " + text : text;
     }
 
     private NodeReport report(Address node, long keys) throws IOException {

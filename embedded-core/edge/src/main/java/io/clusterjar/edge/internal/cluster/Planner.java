@@ -35,8 +35,8 @@ final class Planner {
                 .and(Members.plan(seen, replicas))
                 .and(Ownership.plan(seen));
         return seen.missing().stream()
-                .filter(text ->
-                        text.contains(SiteIdentity.STRANGER) && !plan.pending().contains(text))
+                .filter(text -> text.contains(SiteIdentity.STRANGER) || text.contains(Observer.MISMATCH))
+                .filter(text -> !plan.pending().contains(text))
                 .findFirst()
                 .map(text -> new Plan(plan.steps(), plan.isSettled() ? text : text + "; " + plan.pending()))
                 .orElse(plan);

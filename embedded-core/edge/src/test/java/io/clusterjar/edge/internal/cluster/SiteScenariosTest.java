@@ -53,8 +53,10 @@ class SiteScenariosTest {
             assertThat(site.health(0).reasons()).anyMatch(reason -> reason.contains("edge accept-data-loss"));
 
             site.acceptDataLoss(0);
-            site.run(10_000);
 
+            assertThat(site.nodes(0)).allSatisfy(node -> assertThat(node.execute("CLUSTER", "INFO"))
+                    .asString()
+                    .contains("cluster_state:ok"));
             workload.checkSafety();
             assertThat(SiteWorkload.KEYS)
                     .allSatisfy(key -> assertThat(workload.write(0, key, false)).isEmpty());
