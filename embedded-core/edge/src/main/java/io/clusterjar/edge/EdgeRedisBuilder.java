@@ -385,8 +385,10 @@ public final class EdgeRedisBuilder {
             return null;
         }
         if (restore != null || upstream != null) {
-            throw new IllegalArgumentException((restore != null ? "A restore" : "replicaOf")
-                    + " is not possible in a cluster. Remove it, or the peers");
+            throw new IllegalArgumentException(
+                    restore != null
+                            ? "A restore is not possible at the start of a cluster. Start it empty, and run `clusterjar edge restore`"
+                            : "replicaOf is not possible in a cluster. Remove it, or the peers");
         }
         return new ClusterSettings(peers, machines, replicas == null ? 1 : replicas, minReplicasToWrite);
     }

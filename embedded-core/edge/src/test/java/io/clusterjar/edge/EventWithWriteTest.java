@@ -57,6 +57,17 @@ class EventWithWriteTest {
     }
 
     @Test
+    void shouldReportQueuedEventsWhenTheMachineRestartsWithoutItsOutbox() throws Exception {
+        try (EdgeRedis edge = offline().start()) {
+            with(edge, 1).set("stock", "7");
+        }
+        try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
+            assertThat(edge.health())
+                    .hasToString("ready: node-1: has queued events, but this machine has no outbox to deliver them");
+        }
+    }
+
+    @Test
     void shouldQueueAnEventExactlyWhenTheCommandChangesData() throws Exception {
         try (EdgeRedis edge = online().start()) {
             assertThat(with(edge, 0).execute("SET", "stock", "7", "NX")).isEqualTo("OK");

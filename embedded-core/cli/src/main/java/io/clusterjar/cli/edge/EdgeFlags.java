@@ -1,16 +1,11 @@
 package io.clusterjar.cli.edge;
 
-import io.clusterjar.ClusterjarException;
-import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
-import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.edge.internal.options.EdgeDescription;
 import io.clusterjar.edge.internal.options.EdgeOption;
 import io.clusterjar.edge.internal.options.EdgeOption.Kind;
-import io.clusterjar.edge.internal.options.EdgeOptions;
 import io.clusterjar.edge.internal.remote.RemoteMachine;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -47,19 +42,7 @@ final class EdgeFlags {
 
     /** Calls the machine that the flags of a subcommand name, and converts the failures to those of a command. */
     static <T> T callMember(CommandSpec command, Context context, Function<RemoteMachine, T> call) {
-        for (OptionSpec option : Objects.requireNonNull(command.parent()).options()) {
-            if (!option.originalStringValues().isEmpty()) {
-                throw new UsageException(option.longestName() + " does not apply to " + command.name());
-            }
-        }
-        try {
-            return call.apply(
-                    new RemoteMachine(read(command, EdgeOptions.MEMBER, context).member()));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(String.valueOf(e.getMessage()));
-        } catch (ClusterjarException e) {
-            throw new CommandException(String.valueOf(e.getMessage()), e);
-        }
+        return MachineCommand.withMember(command, context, member -> call.apply(new RemoteMachine(member)));
     }
 
     /** Reads the parsed flags. A secret that has neither its flag nor its file comes from its environment variable. */

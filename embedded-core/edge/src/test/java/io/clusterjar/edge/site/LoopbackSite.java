@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /** Three machines in this JVM. Each has its own deployment, so they communicate over real loopback sockets. */
 final class LoopbackSite implements AutoCloseable {
     static final int MACHINES = 3;
-    private static final int NODES = 2 * MACHINES;
+    private static final int NODES = 2 * (MACHINES + 1); // one more for a replacement
     private static final int BUS_OFFSET = 10_000;
 
     final List<EdgeRedis> machines = new ArrayList<>();

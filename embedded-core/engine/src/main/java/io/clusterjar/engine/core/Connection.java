@@ -195,7 +195,7 @@ public final class Connection implements StreamHandler {
 
     private void run(Args args, boolean retry) {
         clients.run(this, args, retry);
-        if (!session.inTransaction()) {
+        if (!session.inTransaction() && !needsFullResync) {
             appliedBytes = parser.consumedBytes();
         }
         clients.outputLimits().closeIfBatchTooLarge(this);
@@ -239,7 +239,7 @@ public final class Connection implements StreamHandler {
     private boolean mayRun() {
         boolean blocked =
                 requestHandler == null && (blocking != null || postponed != null || clients.isSuspended(this));
-        if (closed || closeAfterReply || blocked) {
+        if (closed || closeAfterReply || needsFullResync || blocked) {
             return false;
         }
         if (out.length() > ITERATION_OUTPUT_LIMIT) {
@@ -375,7 +375,7 @@ public final class Connection implements StreamHandler {
         kill();
     }
 
-    /** Returns true if the replication stream cannot be continued, after a protocol error or lack of memory. */
+    /** Returns true if the replication stream cannot be continued, as after a protocol error or lack of memory. */
     public boolean needsFullResync() {
         return needsFullResync;
     }

@@ -333,7 +333,7 @@ public final class Dispatcher {
         }
         replyError(client, rejection.textFor(exec));
         if (client.kind() == Caller.Kind.MASTER) {
-            propagationErrors.fromMaster(command, rejection.textFor(exec));
+            propagationErrors.fromMaster(client, command, rejection.textFor(exec));
             capture.onSkipped(client);
         }
     }
@@ -595,7 +595,9 @@ public final class Dispatcher {
         capture.onError(request, start, outermost);
         if (request.caller().kind() == Caller.Kind.MASTER && !request.caller().isNested()) {
             propagationErrors.fromMaster(
-                    request.client().lastCommand, errorText(request.caller().out(), start));
+                    request.client(),
+                    request.client().lastCommand,
+                    errorText(request.caller().out(), start));
         }
     }
 

@@ -24,12 +24,14 @@ final class PropagationErrors {
     }
 
     /**
-     * Reports a failed command from the master.
+     * Reports a failed command from the master. A copy in an edge site then ends the stream before that command, because
+     * it must never acknowledge a write that it lacks.
      *
      * @param command null if the command is unknown
      * @throws PropagationPanicException if the node is configured to stop
      */
-    void fromMaster(@Nullable Command command, String error) {
+    void fromMaster(Connection master, @Nullable Command command, String error) {
+        master.needsFullResync |= env.config().siteCopies() > 0;
         boolean panics = behavior().equals("panic")
                 || (behavior().equals("panic-on-replicas") && env.settings().replicaReadOnly);
         String source = env.config().profile().has(PersistenceFeature.VALKEY_NAMES) ? "primary" : "master";

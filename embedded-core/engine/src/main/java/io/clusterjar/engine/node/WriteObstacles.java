@@ -3,6 +3,7 @@ package io.clusterjar.engine.node;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.Pauses;
+import io.clusterjar.engine.replication.ReplicationGuard;
 import io.clusterjar.engine.site.ReservedKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param fsyncMs the time for which an fsync of the AOF has been running, or 0
  * @param repliesAwaitFsync true with {@code appendfsync always}
  * @param unfinishedRestore true while a restore runs, and after one was interrupted
+ * @param strandedEvents true if this master has queued events, but no outbox
  */
 public record WriteObstacles(
         boolean heapFull,
@@ -25,8 +27,9 @@ public record WriteObstacles(
         @Nullable Pause pause,
         long fsyncMs,
         boolean repliesAwaitFsync,
-        boolean unfinishedRestore) {
-    public static final WriteObstacles NONE = new WriteObstacles(false, false, false, null, 0, false, false);
+        boolean unfinishedRestore,
+        boolean strandedEvents) {
+    public static final WriteObstacles NONE = new WriteObstacles(false, false, false, null, 0, false, false, false);
 
     /**
      * A pause of the clients.
@@ -41,6 +44,7 @@ public record WriteObstacles(
             return NONE;
         }
         Engine engine = parts.engine;
+        ReplicationGuard guard = parts.replication.guard();
         return new WriteObstacles(
                 engine.isHeapFull(),
                 engine.isMaxMemoryReached(),
@@ -48,7 +52,8 @@ public record WriteObstacles(
                 longestPause(engine.execution().pauses()),
                 parts.aof.pendingSyncMs(),
                 parts.config.text(ConfigKey.APPENDFSYNC).equals("always"),
-                ReservedKeys.hasUnfinishedRestore(engine.dataset().databases()));
+                ReservedKeys.hasUnfinishedRestore(engine.dataset().databases()),
+                guard != null && guard.countStrandedEvents() > 0);
     }
 
     private static @Nullable Pause longestPause(Pauses pauses) {

@@ -534,6 +534,9 @@ final class ReplicaRole implements MasterLink.Owner {
         } catch (OutOfMemoryError e) {
             onOutOfMemory(e);
         }
+        if (masterClient != null && masterClient.needsFullResync()) { // the offset now covers all that was applied
+            masterClient.kill();
+        }
     }
 
     /**

@@ -251,8 +251,7 @@ public final class Replication
         guard = rules;
     }
 
-    @Nullable
-    ReplicationGuard guard() {
+    public @Nullable ReplicationGuard guard() {
         return guard;
     }
 

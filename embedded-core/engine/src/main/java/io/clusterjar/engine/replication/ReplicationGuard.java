@@ -18,6 +18,9 @@ public interface ReplicationGuard {
     /** Called when the offset that the local AOF has fsynced changes. */
     void onFsynced();
 
+    /** Returns the queued events that this node cannot deliver, because its machine has no outbox. */
+    long countStrandedEvents();
+
     /** Loads the AOF again after a failed full resync has emptied the memory. Returns false if the node stays empty. */
     default boolean reloadData() {
         return false;

@@ -44,6 +44,8 @@ public final class EventKeys implements FollowUp.Source {
     /** The least time between the counts that a full outbox causes. */
     private static final long COUNT_PERIOD_MS = 100;
 
+    private static final long STRANDED_PERIOD_MS = 10_000;
+
     private final Engine engine;
     private final ServerConfig config;
     private final Supplier<Object> generation;
@@ -51,7 +53,10 @@ public final class EventKeys implements FollowUp.Source {
     /** The slots that may have a list. */
     private final SlotSet candidates = new SlotSet();
 
+    /** The tag of each slot plus one, or 0 if it is not among the first {@link #hashedTags} numbers. */
     private int @Nullable [] tags;
+
+    private int hashedTags;
     private @Nullable Object searchedGeneration;
     private long searchedAtMs;
     private long countedAtMs;
@@ -150,6 +155,19 @@ public final class EventKeys implements FollowUp.Source {
         return new EventBacklog(events, List.of(keys));
     }
 
+    /** Returns the events of a master that has no outbox to deliver them. The result can be ten seconds old. */
+    long countStranded() {
+        if (config.outboxLimits() != null
+                || engine.role().isReplica()
+                || engine.role().isLoading()) {
+            return 0;
+        } else if (!generation.get().equals(searchedGeneration)
+                || engine.env().monotonicMs() - countedAtMs >= STRANDED_PERIOD_MS) {
+            count();
+        }
+        return events;
+    }
+
     private void count() {
         Object current = generation.get();
         countedAtMs = engine.env().monotonicMs();
@@ -183,21 +201,12 @@ public final class EventKeys implements FollowUp.Source {
 
     private byte[] keyOf(int slot) {
         if (tags == null) {
-            tags = lowestTags();
+            tags = new int[Slots.COUNT];
         }
-        return Bytes.latin1(PREFIX + "{" + tags[slot] + "}");
-    }
-
-    private static int[] lowestTags() {
-        int[] tags = new int[Slots.COUNT];
-        Arrays.fill(tags, -1);
-        for (int number = 0, missing = tags.length; missing > 0; number++) {
-            int slot = Slots.slotOf(Bytes.decimal(number));
-            if (tags[slot] < 0) {
-                tags[slot] = number;
-                missing--;
-            }
+        while (tags[slot] == 0) {
+            int hashed = Slots.slotOf(Bytes.decimal(hashedTags++));
+            tags[hashed] = tags[hashed] == 0 ? hashedTags : tags[hashed];
         }
-        return tags;
+        return Bytes.latin1(PREFIX + "{" + (tags[slot] - 1) + "}");
     }
 }

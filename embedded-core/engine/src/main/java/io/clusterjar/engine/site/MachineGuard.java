@@ -52,6 +52,11 @@ public final class MachineGuard implements ReplicationGuard {
     }
 
     @Override
+    public long countStrandedEvents() {
+        return events.countStranded();
+    }
+
+    @Override
     public void onRoleChanged() {
         if (replication.isReplica()) {
             confirmations.onDemoted();

@@ -185,6 +185,11 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     // ---- replication events
 
     @Override
+    public long countStrandedEvents() {
+        return events.countStranded();
+    }
+
+    @Override
     public void onRoleChanged() {
         if (!started || wasReplica == replication.isReplica()) {
             return;

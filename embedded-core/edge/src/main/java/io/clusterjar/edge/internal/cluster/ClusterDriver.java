@@ -84,7 +84,7 @@ final class ClusterDriver {
                 () -> nodes.stream().filter(Server::isRunning).map(Server::id).toList());
         nodeTimeoutMs = Long.parseLong(nodes.get(0).managedNode().initialParameter("cluster-node-timeout"));
         resizes = new ResizeDriver(settings, access, nodeTimeoutMs);
-        servedAtMs = access.nowMs();
+        servedAtMs = access.nowMs() - 2 * nodeTimeoutMs - 1; // a machine that starts has no failover to wait for
     }
 
     /** Runs one round, and returns the time until the next. */

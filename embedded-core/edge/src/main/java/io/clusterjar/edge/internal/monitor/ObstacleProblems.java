@@ -53,6 +53,9 @@ final class ObstacleProblems {
                             + " --replace, or delete the key " + ReservedKeys.UNFINISHED_RESTORE
                             + " to keep the data"));
         }
+        if (obstacles.strandedEvents()) {
+            problems.add(problem(false, "has queued events, but this machine has no outbox to deliver them"));
+        }
         return problems;
     }
 

@@ -156,7 +156,7 @@ class WriteObstaclesTest {
     void shouldCountAnObstacleAsAnOutageOnlyWhereClientsDependOnIt() {
         long stallMs = ObstacleProblems.STALL_MS;
         WriteObstacles all = new WriteObstacles(
-                true, true, false, new WriteObstacles.Pause("SHUTDOWN", false, stallMs), stallMs, true, true);
+                true, true, false, new WriteObstacles.Pause("SHUTDOWN", false, stallMs), stallMs, true, true, false);
         assertThat(ObstacleProblems.of(all, true, false))
                 .hasSize(5)
                 .allMatch(problem -> problem.impact() == Impact.NOT_READY);
@@ -164,8 +164,8 @@ class WriteObstaclesTest {
                 .hasSize(5)
                 .allMatch(problem -> problem.impact() == Impact.DEGRADED);
 
-        WriteObstacles reads =
-                new WriteObstacles(false, false, false, new WriteObstacles.Pause("x", true, stallMs), 0, false, false);
+        WriteObstacles reads = new WriteObstacles(
+                false, false, false, new WriteObstacles.Pause("x", true, stallMs), 0, false, false, false);
         assertThat(ObstacleProblems.of(reads, false, false))
                 .containsExactly(new Problem(Impact.NOT_READY, "all commands are paused by x"));
         assertThat(ObstacleProblems.of(reads, false, true))
