@@ -83,7 +83,11 @@ class ChangedMachineTest {
         }
     }
 
-    private static String keyWithReplicaOn(LoopbackSite site, int machine) {
+    private static String keyWithReplicaOn(LoopbackSite site, int machine) throws Exception {
+        for (String key : Counters.KEYS) { // CLUSTER SLOTS omits a replica until gossip brings an offset above 0
+            site.machines.get(0).client().waitingForMajority().incr("{" + key + "}other");
+            Poll.until(key + " has a listed replica", () -> portsOf(site, key).size() == 2);
+        }
         return Counters.KEYS.stream()
                 .filter(key -> (portsOf(site, key).get(1) - site.port(0)) / 2 == machine)
                 .findFirst()

@@ -138,7 +138,7 @@ class TlsSiteTest {
                     .start();
             site.machines.set(2, returned);
 
-            String mismatch = "the machines have different CAs or logins";
+            String mismatch = "a certificate or the login is rejected";
             for (EdgeRedis machine : site.machines) {
                 Poll.until(
                         "health names the mismatch",

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the machines and reads the state of their nodes. Used by one thread at a time. */
 final class Observer {
     /** Begins the cause for a machine that runs, and must therefore not be given up as lost. */
-    static final String MISMATCH = "it answers, but the machines have different CAs or logins";
+    static final String MISMATCH = "it answers, but a certificate or the login is rejected";
 
     /** The time after which a foreign node is asked again whether it belongs to a machine. */
     private static final long PROBE_PERIOD_MS = 10_000;
