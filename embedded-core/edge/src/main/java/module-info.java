@@ -16,6 +16,7 @@ module io.clusterjar.edge {
     exports io.clusterjar.edge.internal.remote to
             io.clusterjar.cli;
     exports io.clusterjar.edge.internal.machine to
+            io.clusterjar.cli,
             io.clusterjar.samples;
     exports io.clusterjar.edge.internal.monitor to
             io.clusterjar.samples;

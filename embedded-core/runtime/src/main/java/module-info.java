@@ -18,6 +18,7 @@ module io.clusterjar.runtime {
             io.clusterjar.core,
             io.clusterjar.server;
     exports io.clusterjar.runtime.os to
+            io.clusterjar.cli,
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.server;
@@ -25,6 +26,7 @@ module io.clusterjar.runtime {
             io.clusterjar.core,
             io.clusterjar.edge;
     exports io.clusterjar.runtime.tls to
+            io.clusterjar.cli,
             io.clusterjar.core,
             io.clusterjar.edge;
     exports io.clusterjar.runtime.virtualnet to

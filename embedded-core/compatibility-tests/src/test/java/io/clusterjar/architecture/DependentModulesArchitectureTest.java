@@ -58,11 +58,14 @@ class DependentModulesArchitectureTest {
             Set.of(
                     ".control",
                     ".edge",
+                    ".edge.internal.machine",
                     ".edge.internal.options",
                     ".edge.internal.remote",
                     ".engine.port.time",
                     ".frameworks",
                     ".internal.fault.spec",
+                    ".runtime.os",
+                    ".runtime.tls",
                     ".server"),
             "samples",
             Set.of(".cli", ".cli.deployment", ".cli.support", ".edge"));
