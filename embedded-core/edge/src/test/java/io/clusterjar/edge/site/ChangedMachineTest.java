@@ -76,6 +76,9 @@ class ChangedMachineTest {
             site.machines.add(replacement);
 
             site.awaitPlacement();
+            Poll.until(
+                    "the replacement is ready without a reason",
+                    () -> replacement.health().toString().equals("ready"));
             for (String key : Counters.KEYS) {
                 assertThat(replacement.client().waitingForMajority().execute("APPEND", key, "!"))
                         .isEqualTo(5L);

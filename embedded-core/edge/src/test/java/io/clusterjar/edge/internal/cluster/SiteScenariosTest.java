@@ -187,6 +187,21 @@ class SiteScenariosTest {
         }
     }
 
+    @Test
+    void shouldReportUnservedSlotsAtOnceWhenAMachineStartsWithoutReachingAMaster() throws InterruptedException {
+        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+            site.run(10_000);
+            assertThat(site.close(0)).isEmpty();
+            site.cluster.inject(FaultSpec.parse("partition node-1,node-2,node-3 rest"));
+
+            site.start(0, false);
+            site.run(2000);
+
+            assertThat(site.health(0).isReady()).isFalse();
+            assertThat(site.health(0).toString()).contains("this machine reaches no master");
+        }
+    }
+
     private static SiteWorkload confirmEveryKey(SimulatedSite site) {
         site.run(10_000);
         SiteWorkload workload = new SiteWorkload(site);
