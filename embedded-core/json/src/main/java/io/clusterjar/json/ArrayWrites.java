@@ -26,7 +26,7 @@ final class ArrayWrites {
 
     static CallOutcome append(Call call) {
         if (call.args().count() < 4) {
-            throw Errors.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         return add(call, "json.arrappend", 3, null);
     }
@@ -121,7 +121,7 @@ final class ArrayWrites {
     private static boolean isTextFormat(Call call) {
         Args args = call.args();
         if (args.count() < 4) {
-            throw Errors.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         if (!args.is(3, "strings") && !args.is(3, "expand") && !args.is(3, "expand1")) {
             throw new CommandError(Errors.WRONG_REPLY_FORMAT);

@@ -67,7 +67,7 @@ final class Assignments {
 
     private static String option(Call call, int index) {
         if (index >= call.args().count()) {
-            throw Errors.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         return call.args().text(index).toUpperCase(Locale.ROOT);
     }
@@ -91,7 +91,7 @@ final class Assignments {
     /** Resolves every path and parses every value before the first write. */
     static CallOutcome multiSet(Call call) {
         if (call.args().count() % 3 != 1) {
-            throw Errors.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         Work work = new Work(call);
         List<Assignment> assignments = new ArrayList<>();

@@ -1,9 +1,5 @@
 package io.clusterjar.json;
 
-import io.clusterjar.engine.command.Call;
-import io.clusterjar.engine.command.CommandError;
-import java.util.Locale;
-
 /** The error replies of the JSON commands, in the module's wording. */
 final class Errors {
     static final String NO_KEY = "ERR could not perform this operation on a key that doesn't exist";
@@ -22,9 +18,4 @@ final class Errors {
     static final String WRONG_REPLY_FORMAT = "ERR wrong reply format";
 
     private Errors() {}
-
-    static CommandError arity(Call call) {
-        return new CommandError(
-                "ERR wrong number of arguments for '" + call.args().text(0).toLowerCase(Locale.ROOT) + "' command");
-    }
 }

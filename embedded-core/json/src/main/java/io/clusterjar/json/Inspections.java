@@ -87,7 +87,7 @@ final class Inspections {
         long start = count > 4 ? Arguments.integer(call, 4) : 0;
         long stop = count > 5 ? Arguments.integer(call, 5) : 0;
         if (count > 6) {
-            throw Errors.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         JsonValue root = Arguments.root(call, 1);
         JsonValue wanted = Arguments.operand(call, 3);
@@ -118,7 +118,7 @@ final class Inspections {
             throw new CommandError("ERR unknown subcommand - try `JSON.DEBUG HELP`");
         }
         if (call.args().count() < 3) {
-            throw Errors.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         JsonValue root = Arguments.root(call, 2);
         List<JsonValue> values =

@@ -65,7 +65,7 @@ final class Reads {
 
         private static String text(Call call, int index) {
             if (index >= call.args().count()) {
-                throw Errors.arity(call);
+                throw CommandError.wrongArity(call.args());
             }
             return Bytes.text(Utf8.require(call.args().copy(index)));
         }

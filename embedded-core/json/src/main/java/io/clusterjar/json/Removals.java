@@ -92,7 +92,7 @@ final class Removals {
 
     static CallOutcome clear(Call call) {
         if (call.args().count() > 3) {
-            throw Errors.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         Edit edit = Edit.start(call, 2);
         List<Match> filled =

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
-/** Compares Search with the recorded replies of Redis' module. */
+/** Compares Search with the recorded replies of Search 8.0.2, which the versions before Redis 8.8 emulate. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RecordingsTest {
     private final EmbeddedRedis redis = EmbeddedRedis.builder()
-            .version(ServerVersion.REDIS_8_8)
+            .version(ServerVersion.REDIS_7_4)
             .modules(RedisModule.JSON, RedisModule.SEARCH)
             .config("enable-debug-command", "yes")
             .start();

@@ -43,7 +43,7 @@ record QueryArguments(String command, Args args, int from, int to) {
     }
 
     CommandError wrongArity() {
-        return new CommandError("ERR wrong number of arguments for '" + command + "' command");
+        return CommandError.wrongArity(command);
     }
 
     static CommandError error(String text) {

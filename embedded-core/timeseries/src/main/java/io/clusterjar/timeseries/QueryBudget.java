@@ -1,6 +1,7 @@
 package io.clusterjar.timeseries;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import java.util.function.LongPredicate;
 
 /** The limits of one query's result on one node. A query charges it before it allocates. */
@@ -15,7 +16,10 @@ final class QueryBudget {
     private static final long CHECK_INTERVAL_BYTES = 256 * 1024;
 
     private final LongPredicate hasMemoryFor;
-    private long cells;
+    private final StepBudget cells = new StepBudget(
+            MAX_CELLS,
+            "ERR TSDB: the reply would have more than " + MAX_CELLS
+                    + " timestamps and values; use AGGREGATION, a shorter range or COUNT");
     private long filledCells;
     private long bytes;
     private long checkedBytes;
@@ -34,11 +38,7 @@ final class QueryBudget {
     }
 
     void chargeCells(long count) {
-        cells += count;
-        if (cells > MAX_CELLS) {
-            throw new CommandError("ERR TSDB: the reply would have more than " + MAX_CELLS
-                    + " timestamps and values; use AGGREGATION, a shorter range or COUNT");
-        }
+        cells.spend(count);
         chargeBytes(count * CELL_BYTES);
     }
 

@@ -6,7 +6,6 @@ import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.protocol.Args;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -174,7 +173,6 @@ final class WriteArguments {
     }
 
     CommandError wrongArity() {
-        return new CommandError(
-                "ERR wrong number of arguments for '" + args.text(0).toLowerCase(Locale.ROOT) + "' command");
+        return CommandError.wrongArity(args);
     }
 }

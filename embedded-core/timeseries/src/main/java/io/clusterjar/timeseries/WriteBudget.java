@@ -1,13 +1,17 @@
 package io.clusterjar.timeseries;
 
 import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.StepBudget;
 
 /** Limits the samples that one command decodes for late samples and deletions, including those for rules. */
 final class WriteBudget {
     static final long MAX_SAMPLES = 200_000_000;
 
     private final boolean enforced;
-    private long samples;
+    private final StepBudget samples = new StepBudget(
+            MAX_SAMPLES,
+            "ERR TSDB: one command can recompute at most " + MAX_SAMPLES
+                    + " samples; send fewer late samples at a time, or use smaller chunks or buckets");
 
     /** Creates a budget. It never refuses a command that the master has accepted. */
     WriteBudget(Call call) {
@@ -20,20 +24,12 @@ final class WriteBudget {
             return;
         }
         if (timestamp != series.lastTimestamp()) {
-            add(series.chunks().samplesToDecode(timestamp, timestamp));
+            samples.spend(series.chunks().samplesToDecode(timestamp, timestamp));
         }
         for (Rule rule : series.rules()) {
-            add(series.chunks()
+            samples.spend(series.chunks()
                     .samplesToDecode(
                             rule.buckets().start(timestamp), rule.buckets().last(timestamp)));
-        }
-    }
-
-    private void add(long count) {
-        samples += count;
-        if (samples > MAX_SAMPLES) {
-            throw WriteArguments.error("one command can recompute at most " + MAX_SAMPLES
-                    + " samples; send fewer late samples at a time, or use smaller chunks or buckets");
         }
     }
 }

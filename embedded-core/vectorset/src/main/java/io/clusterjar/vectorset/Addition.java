@@ -35,7 +35,7 @@ final class Addition {
             throw new CommandError(Arguments.INVALID_VECTOR);
         }
         if (!arguments.hasNext()) {
-            throw Replies.arity("VADD");
+            throw CommandError.wrongArity("VADD");
         }
         int nameIndex = arguments.next();
         while (arguments.hasNext()) {

@@ -21,7 +21,7 @@ final class Listings {
     static CallOutcome range(Call call) {
         Args args = call.args();
         if (args.count() > 5) {
-            throw Replies.arity("VRANGE");
+            throw CommandError.wrongArity("VRANGE");
         }
         long count = args.count() == 5 ? Arguments.parseLong(args, 4, "ERR invalid COUNT value") : -1;
         String start = bound(args.text(2), "start");
@@ -62,7 +62,7 @@ final class Listings {
     static CallOutcome random(Call call) {
         Args args = call.args();
         if (args.count() > 3) {
-            throw Replies.arity("VRANDMEMBER");
+            throw CommandError.wrongArity("VRANDMEMBER");
         }
         boolean single = args.count() == 2;
         long count = single ? 1 : Arguments.parseLong(args, 2, "ERR COUNT value is not an integer");

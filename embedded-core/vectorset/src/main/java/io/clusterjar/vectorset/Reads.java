@@ -77,7 +77,7 @@ final class Reads {
         Args args = call.args();
         boolean withScores = args.count() == 4 && args.is(3, "withscores");
         if (args.count() > 3 && !withScores) {
-            throw Replies.arity("VLINKS");
+            throw CommandError.wrongArity("VLINKS");
         }
         VectorSet set = call.read(1, VectorSet.class);
         Element element = element(call, set);

@@ -24,10 +24,6 @@ final class Replies {
         reply.dbl(1 - distance / 2.0);
     }
 
-    static CommandError arity(String command) {
-        return new CommandError("ERR wrong number of arguments for '" + command + "' command");
-    }
-
     static CommandError dimensionMismatch(int given, VectorSet set) {
         return new CommandError("ERR Vector dimension mismatch - got " + given + " but set has "
                 + set.space().dimensions());

@@ -188,7 +188,7 @@ public final class BloomCommands implements CommandGroup {
     private static CallOutcome info(Call call) {
         Args args = call.args();
         if (args.count() > 3) {
-            throw Requests.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         BloomFilter filter = Requests.require(call.read(KEY, BloomFilter.class));
         Reply reply = call.reply();

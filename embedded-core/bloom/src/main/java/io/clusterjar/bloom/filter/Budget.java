@@ -1,6 +1,7 @@
 package io.clusterjar.bloom.filter;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import java.util.function.LongConsumer;
 
 /** The memory and the work that one command may use. A step reads one bit or one fingerprint. */
@@ -9,15 +10,11 @@ final class Budget {
     static final long MAX_STEPS = 250_000_000;
 
     private final LongConsumer reserveMemory;
-    private long steps;
+    private final StepBudget steps = new StepBudget(
+            MAX_STEPS, "ERR the command exceeds the limit of " + MAX_STEPS + " steps; send fewer items at once");
 
     Budget(LongConsumer reserveMemory) {
         this.reserveMemory = reserveMemory;
-    }
-
-    static CommandError tooMuchWork() {
-        return new CommandError(
-                "ERR the command exceeds the limit of " + MAX_STEPS + " steps; send fewer items at once");
     }
 
     static CommandError tooManySubFilters(long limit) {
@@ -33,10 +30,15 @@ final class Budget {
     }
 
     void spend(long more) {
-        steps += more;
+        steps.count(more);
     }
 
     boolean isSpent() {
-        return steps > MAX_STEPS;
+        return steps.isExhausted();
+    }
+
+    /** Throws {@link CommandError} if the steps are spent. */
+    void check() {
+        steps.check();
     }
 }

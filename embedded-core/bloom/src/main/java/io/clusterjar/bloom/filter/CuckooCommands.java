@@ -75,7 +75,7 @@ public final class CuckooCommands implements CommandGroup {
     /** Ignores unknown pairs of words, as Redis does. */
     private static CallOutcome reserve(Call call) {
         if (call.args().count() % 2 == 0) {
-            throw Requests.arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         FilterWrite write = new FilterWrite(call);
         long capacity = Requests.integer(call, 2, BAD_CAPACITY);

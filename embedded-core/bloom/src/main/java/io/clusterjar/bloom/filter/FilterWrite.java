@@ -103,8 +103,8 @@ final class FilterWrite {
         CommandError refusal = null;
         try {
             for (int i = first; i < count; i++) {
-                if (budget.isSpent() && !call.mustObey()) {
-                    throw Budget.tooMuchWork();
+                if (!call.mustObey()) {
+                    budget.check();
                 }
                 Outcome outcome = add.apply(i);
                 outcomes.add(outcome);

@@ -24,14 +24,9 @@ final class Requests {
 
     private Requests() {}
 
-    static CommandError arity(Call call) {
-        return new CommandError(
-                "ERR wrong number of arguments for '" + call.args().text(0).toLowerCase(Locale.ROOT) + "' command");
-    }
-
     static void requireOnlyKey(Call call) {
         if (call.args().count() != 2) {
-            throw arity(call);
+            throw CommandError.wrongArity(call.args());
         }
     }
 
@@ -73,7 +68,7 @@ final class Requests {
 
     static Args requireArgument(Call call, int index) {
         if (index >= call.args().count()) {
-            throw arity(call);
+            throw CommandError.wrongArity(call.args());
         }
         return call.args();
     }
@@ -97,9 +92,7 @@ final class Requests {
         Budget budget = new Budget(call::reserveMemory);
         boolean[] found = new boolean[args.count() - 2];
         for (int i = 0; filter != null && i < found.length; i++) {
-            if (budget.isSpent()) {
-                throw Budget.tooMuchWork();
-            }
+            budget.check();
             found[i] = filter.contains(args, i + 2, budget);
         }
         if (asArray) {

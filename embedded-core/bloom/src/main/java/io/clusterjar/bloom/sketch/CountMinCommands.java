@@ -63,7 +63,7 @@ final class CountMinCommands {
     static CallOutcome increment(Call call) {
         Args args = call.args();
         if (args.count() % 2 != 0) {
-            throw Requests.wrongArity(args);
+            throw CommandError.wrongArity(args);
         }
         CountMinSketch sketch = Requests.existing(call.write(1, CountMinSketch.class), MISSING);
         long[] amounts = new long[args.count() / 2 - 1];

@@ -4,9 +4,7 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.Reply;
-import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.ModuleValue;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Steps that the commands of all three types share. */
@@ -30,11 +28,6 @@ final class Requests {
         call.put(1, value, true);
         written(call);
         return call.reply().ok();
-    }
-
-    static CommandError wrongArity(Args args) {
-        return new CommandError(
-                "ERR wrong number of arguments for '" + args.text(0).toLowerCase(Locale.ROOT) + "' command");
     }
 
     /** Writes a map entry whose name is a simple string. */

@@ -27,7 +27,7 @@ final class TDigestWrites {
     static CallOutcome create(Call call) {
         Args args = call.args();
         if (args.count() != 2 && args.count() != 4) {
-            throw Requests.wrongArity(args);
+            throw CommandError.wrongArity(args);
         }
         if (call.write(1, TDigest.class) != null) {
             throw new CommandError("ERR T-Digest: key already exists");
@@ -90,7 +90,7 @@ final class TDigestWrites {
             throw new CommandError("ERR T-Digest: numkeys needs to be a positive integer");
         }
         if (count > args.count() - FIRST_SOURCE) {
-            throw Requests.wrongArity(args);
+            throw CommandError.wrongArity(args);
         }
         int end = FIRST_SOURCE + (int) count;
         MergeOptions options = parseOptions(args, end);
@@ -126,7 +126,7 @@ final class TDigestWrites {
             } else if (!args.is(i, "compression")) {
                 throw new CommandError(WRONG_KEYWORD);
             } else if (++i == args.count()) {
-                throw Requests.wrongArity(args);
+                throw CommandError.wrongArity(args);
             } else {
                 compression = parseCompression(args, i);
             }

@@ -27,7 +27,7 @@ final class TopKCommands {
         Args args = call.args();
         boolean sized = args.count() == 6;
         if (!sized && args.count() != 3) {
-            throw Requests.wrongArity(args);
+            throw CommandError.wrongArity(args);
         }
         if (call.writeEntry(1) != null) {
             throw new CommandError("TopK: key already exists");
@@ -54,7 +54,7 @@ final class TopKCommands {
         Args args = call.args();
         int step = withIncrements ? 2 : 1;
         if (args.count() % step != 0) {
-            throw Requests.wrongArity(args);
+            throw CommandError.wrongArity(args);
         }
         TopK list = Requests.existing(call.write(1, TopK.class), MISSING);
         Tables.checkWork(args, step, list.counters().depth());
@@ -110,7 +110,7 @@ final class TopKCommands {
     static CallOutcome list(Call call) {
         Args args = call.args();
         if (args.count() > 3) {
-            throw Requests.wrongArity(args);
+            throw CommandError.wrongArity(args);
         }
         boolean withCount = args.count() == 3;
         // Redis accepts any prefix of the keyword.

@@ -28,6 +28,16 @@ public final class CommandError extends RuntimeException {
         return new CommandError("ERR syntax error");
     }
 
+    /** Returns the error for a wrong number of arguments, with the name as given. */
+    public static CommandError wrongArity(String command) {
+        return new CommandError("ERR wrong number of arguments for '" + command + "' command");
+    }
+
+    /** Returns the error for a wrong number of arguments, with the request's name in lower case. */
+    public static CommandError wrongArity(Args args) {
+        return wrongArity(args.text(0).toLowerCase(Locale.ROOT));
+    }
+
     public static CommandError wrongSubcommand(Args args) {
         return new CommandError("ERR unknown subcommand or wrong number of arguments for '" + args.text(1) + "'. Try "
                 + args.text(0).toUpperCase(Locale.ROOT) + " HELP.");

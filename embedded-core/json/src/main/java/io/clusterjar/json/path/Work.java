@@ -2,6 +2,7 @@ package io.clusterjar.json.path;
 
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.json.value.JsonValue;
 import java.util.function.LongPredicate;
 
@@ -15,7 +16,8 @@ public final class Work {
     private static final int CHECK_INTERVAL_BYTES = 256 * 1024;
 
     private final LongPredicate hasMemoryFor;
-    private long steps;
+    private final StepBudget steps =
+            new StepBudget(MAX_STEPS, "ERR JSONPath evaluation exceeds the limit of " + MAX_STEPS + " steps");
     private long reservedBytes;
     private long checkedBytes;
 
@@ -42,10 +44,7 @@ public final class Work {
 
     /** Counts steps, and throws {@link CommandError} past the limit. */
     public void spend(long count) {
-        steps += count;
-        if (steps > MAX_STEPS) {
-            throw new CommandError("ERR JSONPath evaluation exceeds the limit of " + MAX_STEPS + " steps");
-        }
+        steps.spend(count);
     }
 
     /** Counts the steps for comparing two values. */

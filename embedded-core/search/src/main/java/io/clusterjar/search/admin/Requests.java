@@ -17,7 +17,7 @@ final class Requests {
     /** Checks the number of arguments, including the command's name. */
     static void checkCount(Call call, int min, int max) {
         if (call.args().count() < min || call.args().count() > max) {
-            throw wrongCount(name(call));
+            throw CommandError.wrongArity(name(call));
         }
     }
 
@@ -25,12 +25,8 @@ final class Requests {
     static void checkForwardedCount(Call call, int min, int max) {
         checkCount(call, 2, Integer.MAX_VALUE);
         if (call.args().count() < min || call.args().count() > max) {
-            throw wrongCount(name(call).startsWith("_") ? name(call) : "_" + name(call));
+            throw CommandError.wrongArity(name(call).startsWith("_") ? name(call) : "_" + name(call));
         }
-    }
-
-    private static CommandError wrongCount(String name) {
-        return new CommandError("ERR wrong number of arguments for '" + name + "' command");
     }
 
     /** Counts a change, and propagates the request under another name. */

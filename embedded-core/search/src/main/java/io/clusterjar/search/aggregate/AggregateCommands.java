@@ -150,7 +150,7 @@ public final class AggregateCommands implements CommandGroup {
 
     private static void requireArguments(Args args, int count, String command) {
         if (args.count() < count) {
-            throw new CommandError("ERR wrong number of arguments for '" + command + "' command");
+            throw CommandError.wrongArity(command);
         }
     }
 }

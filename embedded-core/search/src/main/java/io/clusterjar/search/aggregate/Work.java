@@ -2,9 +2,9 @@ package io.clusterjar.search.aggregate;
 
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.MemoryBudget;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.search.expression.Datum;
-import io.clusterjar.search.index.WorkBudget;
 
 /** Charges an aggregation's steps and memory to the command that runs it. Each read of a cursor has new budgets. */
 final class Work {
@@ -18,16 +18,16 @@ final class Work {
     private static final int BYTES_PER_UNIT = 16;
 
     private final RandomSource random;
-    private WorkBudget steps;
+    private StepBudget steps;
     private MemoryBudget memory;
 
-    Work(Call call, WorkBudget steps) {
+    Work(Call call, StepBudget steps) {
         this.random = call.random();
         this.steps = steps;
         this.memory = MemoryBudget.forReply(call, null);
     }
 
-    void renew(Call call, WorkBudget newSteps) {
+    void renew(Call call, StepBudget newSteps) {
         steps = newSteps;
         memory = MemoryBudget.forReply(call, null);
     }

@@ -79,7 +79,7 @@ public final class HybridCommands implements CommandGroup {
     /** Parses the arguments, and checks the vector field and the client's access to the index. */
     public HybridRequest parse(Call call) {
         if (call.args().count() < 3) {
-            throw new CommandError("ERR wrong number of arguments for 'FT.HYBRID' command");
+            throw CommandError.wrongArity("FT.HYBRID");
         }
         HybridRequest request = new HybridRequest(call.args());
         metric(call, request);

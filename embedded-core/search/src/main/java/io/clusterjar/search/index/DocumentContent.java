@@ -1,6 +1,7 @@
 package io.clusterjar.search.index;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldOption;
@@ -34,8 +35,8 @@ final class DocumentContent {
 
     private final Index index;
     private final Source source;
-    private final WorkBudget budget =
-            new WorkBudget(MAX_UNITS, "A document is limited to " + MAX_UNITS + " units of indexing work");
+    private final StepBudget budget =
+            new StepBudget(MAX_UNITS, "A document is limited to " + MAX_UNITS + " units of indexing work");
 
     DocumentContent(Index index, Source source) {
         this.index = index;

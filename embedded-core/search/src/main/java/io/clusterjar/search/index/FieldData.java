@@ -1,5 +1,6 @@
 package io.clusterjar.search.index;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.command.geo.Sphere;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldType;
@@ -57,7 +58,7 @@ final class FieldData {
         document.addTo(missing, document);
     }
 
-    List<Document> range(double min, boolean includesMin, double max, boolean includesMax, WorkBudget budget) {
+    List<Document> range(double min, boolean includesMin, double max, boolean includesMax, StepBudget budget) {
         List<Document> found = new ArrayList<>();
         for (Postings<Document> documents : between(min, includesMin, max, includesMax)) {
             collect(documents, found, budget);
@@ -98,7 +99,7 @@ final class FieldData {
                 : List.of();
     }
 
-    List<Document> withinRadius(double longitude, double latitude, double meters, WorkBudget budget) {
+    List<Document> withinRadius(double longitude, double latitude, double meters, StepBudget budget) {
         List<Document> found = new ArrayList<>();
         if (meters >= 0) {
             for (Map.Entry<Place, Postings<Document>> entry :
@@ -113,7 +114,7 @@ final class FieldData {
         return distinctInOrder(found);
     }
 
-    List<Document> shapes(Shape.Relation relation, Shape other, WorkBudget budget) {
+    List<Document> shapes(Shape.Relation relation, Shape other, StepBudget budget) {
         List<Document> found = new ArrayList<>();
         for (PlacedShape placed : shapes) {
             if (placed.shape().is(relation, other, budget)) {
@@ -123,7 +124,7 @@ final class FieldData {
         return found;
     }
 
-    private static void collect(Postings<Document> documents, List<Document> found, WorkBudget budget) {
+    private static void collect(Postings<Document> documents, List<Document> found, StepBudget budget) {
         budget.spend(documents.size());
         for (Document document : documents) {
             found.add(document);

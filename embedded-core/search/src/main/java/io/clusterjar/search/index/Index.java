@@ -1,5 +1,6 @@
 package io.clusterjar.search.index;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.Stemmers;
@@ -185,7 +186,7 @@ public final class Index {
 
     /** Returns the documents that have a number of a field in a range. */
     public List<Document> range(
-            Field field, double min, boolean includesMin, double max, boolean includesMax, WorkBudget budget) {
+            Field field, double min, boolean includesMin, double max, boolean includesMax, StepBudget budget) {
         return data(field).range(min, includesMin, max, includesMax, budget);
     }
 
@@ -201,12 +202,12 @@ public final class Index {
 
     /** Returns the documents that have a place of a field in a circle. */
     public List<Document> withinRadius(
-            Field field, double longitude, double latitude, double meters, WorkBudget budget) {
+            Field field, double longitude, double latitude, double meters, StepBudget budget) {
         return data(field).withinRadius(longitude, latitude, meters, budget);
     }
 
     /** Returns the documents whose shape has a relation to a shape in well-known text. */
-    public List<Document> shapes(Field field, Shape.Relation relation, String wkt, WorkBudget budget) {
+    public List<Document> shapes(Field field, Shape.Relation relation, String wkt, StepBudget budget) {
         return data(field).shapes(relation, Shape.parse(wkt), budget);
     }
 

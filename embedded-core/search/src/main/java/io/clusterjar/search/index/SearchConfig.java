@@ -1,5 +1,6 @@
 package io.clusterjar.search.index;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.config.ServerConfig;
 
 /** The current values of a node's {@link Parameter}s. */
@@ -8,6 +9,10 @@ public final class SearchConfig {
 
     SearchConfig(ServerConfig config) {
         this.config = config;
+    }
+
+    public SearchVersion version() {
+        return SearchVersion.of(config.profile());
     }
 
     public int defaultDialect() {
@@ -69,8 +74,8 @@ public final class SearchConfig {
     }
 
     /** Returns the budget of a command with a {@code TIMEOUT} option, or of one without if the value is negative. */
-    public WorkBudget budget(long timeoutMs) {
-        return WorkBudget.ofTimeout(timeoutMs < 0 ? timeoutMs() : timeoutMs);
+    public StepBudget budget(long timeoutMs) {
+        return Timeouts.budget(timeoutMs < 0 ? timeoutMs() : timeoutMs);
     }
 
     private long number(Parameter parameter) {

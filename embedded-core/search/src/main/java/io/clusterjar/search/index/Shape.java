@@ -1,6 +1,7 @@
 package io.clusterjar.search.index;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.schema.Arguments;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -114,7 +115,7 @@ public final class Shape {
         return new CommandError("Invalid geoshape: " + reason);
     }
 
-    boolean is(Relation relation, Shape other, WorkBudget budget) {
+    boolean is(Relation relation, Shape other, StepBudget budget) {
         budget.spend(4L * edges.size() * other.edges.size());
         return switch (relation) {
             case WITHIN -> isWithin(other, budget);
@@ -128,7 +129,7 @@ public final class Shape {
         return edges.size() == 1;
     }
 
-    private boolean isWithin(Shape other, WorkBudget budget) {
+    private boolean isWithin(Shape other, StepBudget budget) {
         if (isPoint()) {
             return other.sideOf(edges.get(0).from) == (other.isPoint() ? Side.BOUNDARY : Side.INSIDE);
         }
@@ -171,7 +172,7 @@ public final class Shape {
     }
 
     /** Returns true if part of this outline is on a side of a shape that it does not cross. */
-    private boolean hasOutlineOn(Side side, Shape other, WorkBudget budget) {
+    private boolean hasOutlineOn(Side side, Shape other, StepBudget budget) {
         for (Edge edge : edges) {
             // An edge can change sides only at the other shape's corners, so one point between them decides.
             List<Point> stops = new ArrayList<>(List.of(edge.from, edge.to));

@@ -1,6 +1,7 @@
 package io.clusterjar.search.index;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldMask;
 import io.clusterjar.search.schema.FieldOption;
@@ -28,13 +29,13 @@ final class TextContent {
     private final Index index;
     private final SearchConfig config;
     private final Language language;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private int wordCount;
     private int position;
     private int length;
     private int maxFrequency;
 
-    TextContent(Index index, Language language, WorkBudget budget) {
+    TextContent(Index index, Language language, StepBudget budget) {
         this.budget = budget;
         this.index = index;
         config = index.config();

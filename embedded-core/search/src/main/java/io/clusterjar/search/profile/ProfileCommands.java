@@ -79,7 +79,7 @@ public final class ProfileCommands implements CommandGroup {
     private Args profiled(Call call) {
         Args args = call.args();
         if (args.count() < 5) {
-            throw wrongArity();
+            throw CommandError.wrongArity("FT.PROFILE");
         }
         indexes.require(call, args.text(1));
         boolean isSearch = args.is(2, "search");
@@ -93,15 +93,11 @@ public final class ProfileCommands implements CommandGroup {
         if (!args.is(keyword, "query")) {
             throw new CommandError("The QUERY keyword is expected");
         } else if (keyword + 1 == args.count()) {
-            throw wrongArity();
+            throw CommandError.wrongArity("FT.PROFILE");
         }
         byte[][] profiled = Arrays.copyOfRange(args.toArray(), keyword - 1, args.count());
         profiled[1] = args.copy(1);
         return Args.of(profiled);
-    }
-
-    private static CommandError wrongArity() {
-        return new CommandError("ERR wrong number of arguments for 'FT.PROFILE' command");
     }
 
     /** Replies with the merged hits and the profile of each shard. */

@@ -1,7 +1,7 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.search.index.WorkBudget;
 import java.util.Arrays;
 
 /** Measures the Levenshtein distance from one word to others, in characters of UTF-8, up to a maximum. */
@@ -21,7 +21,7 @@ public final class EditDistance {
     }
 
     /** Returns the number of edits, or -1 if more than the maximum are needed. */
-    public int to(String text, WorkBudget budget) {
+    public int to(String text, StepBudget budget) {
         budget.spend(1);
         if (text.length() < word.length - maxEdits
                 || text.length() > (long) (word.length + maxEdits) * MAX_BYTES_PER_CHARACTER) {

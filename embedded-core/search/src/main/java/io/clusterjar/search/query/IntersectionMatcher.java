@@ -1,7 +1,7 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
-import io.clusterjar.search.index.WorkBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,12 +17,12 @@ final class IntersectionMatcher implements Matcher {
     private final double weight;
     private final int slop;
     private final boolean isInOrder;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private final long bound;
     private @Nullable Matcher lead;
 
     /** Takes a negative slop for any distance. */
-    IntersectionMatcher(List<Matcher> operands, double weight, int slop, boolean isInOrder, WorkBudget budget) {
+    IntersectionMatcher(List<Matcher> operands, double weight, int slop, boolean isInOrder, StepBudget budget) {
         this.operands = new ArrayList<>(operands);
         this.weight = weight;
         this.slop = slop;

@@ -1,7 +1,7 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
-import io.clusterjar.search.index.WorkBudget;
 import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +11,10 @@ final class ListMatcher implements Matcher {
 
     private final int[] ids;
     private final IntFunction<Hit> hitAt;
-    private final WorkBudget budget;
+    private final StepBudget budget;
 
     /** Takes ascending document numbers, and a function from an index of that array to its hit. */
-    ListMatcher(int[] ids, IntFunction<Hit> hitAt, WorkBudget budget) {
+    ListMatcher(int[] ids, IntFunction<Hit> hitAt, StepBudget budget) {
         this.ids = ids;
         this.hitAt = hitAt;
         this.budget = budget;

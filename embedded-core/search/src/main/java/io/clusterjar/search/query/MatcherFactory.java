@@ -1,9 +1,9 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.command.geo.Sphere;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
-import io.clusterjar.search.index.WorkBudget;
 import io.clusterjar.search.query.Clause.Bound;
 import io.clusterjar.search.query.Clause.Operator;
 import io.clusterjar.search.schema.Field;
@@ -19,7 +19,7 @@ final class MatcherFactory {
     private final Index index;
     private final QueryOptions options;
     private final VectorSearch vectors;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private final TermMatchers terms;
 
     MatcherFactory(Index index, QueryOptions options, VectorSearch vectors) {

@@ -1,8 +1,8 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Postings;
-import io.clusterjar.search.index.WorkBudget;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +14,9 @@ final class PostingsMatcher<E> implements Matcher {
 
     private final Postings<E> postings;
     private final Function<E, @Nullable Hit> toHit;
-    private final WorkBudget budget;
+    private final StepBudget budget;
 
-    PostingsMatcher(Postings<E> postings, Function<E, @Nullable Hit> toHit, WorkBudget budget) {
+    PostingsMatcher(Postings<E> postings, Function<E, @Nullable Hit> toHit, StepBudget budget) {
         this.postings = postings;
         this.toHit = toHit;
         this.budget = budget;

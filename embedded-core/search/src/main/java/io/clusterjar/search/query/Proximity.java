@@ -1,6 +1,6 @@
 package io.clusterjar.search.query;
 
-import io.clusterjar.search.index.WorkBudget;
+import io.clusterjar.engine.command.StepBudget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +14,7 @@ final class Proximity {
     private Proximity() {}
 
     /** Returns true if one word of each hit can be chosen with at most {@code slop} other words between them. */
-    static boolean isWithin(List<Hit> hits, int slop, boolean isInOrder, WorkBudget budget) {
+    static boolean isWithin(List<Hit> hits, int slop, boolean isInOrder, StepBudget budget) {
         List<int[]> lists = positionLists(hits, budget);
         if (lists.size() < 2) {
             return true;
@@ -23,7 +23,7 @@ final class Proximity {
     }
 
     /** Returns the divisor of TFIDF and BM25: the Euclidean norm of the least distances between adjacent operands. */
-    static int penalty(Hit hit, WorkBudget budget) {
+    static int penalty(Hit hit, StepBudget budget) {
         if (!(hit instanceof Hit.Group group) || group.children().size() < 2) {
             return 1;
         }
@@ -64,7 +64,7 @@ final class Proximity {
         return least;
     }
 
-    private static boolean isWithinInOrder(List<int[]> lists, int slop, WorkBudget budget) {
+    private static boolean isWithinInOrder(List<int[]> lists, int slop, StepBudget budget) {
         int[] cursors = new int[lists.size()];
         for (int start : lists.get(0)) {
             budget.spend(lists.size());
@@ -86,7 +86,7 @@ final class Proximity {
         return false;
     }
 
-    private static boolean isWithinAnyOrder(List<int[]> lists, int slop, WorkBudget budget) {
+    private static boolean isWithinAnyOrder(List<int[]> lists, int slop, StepBudget budget) {
         int[] cursors = new int[lists.size()];
         while (true) {
             budget.spend(lists.size());
@@ -110,7 +110,7 @@ final class Proximity {
         }
     }
 
-    private static List<int[]> positionLists(List<Hit> hits, WorkBudget budget) {
+    private static List<int[]> positionLists(List<Hit> hits, StepBudget budget) {
         List<int[]> lists = new ArrayList<>(hits.size());
         for (Hit hit : hits) {
             int[] positions = positions(hit, budget);
@@ -122,7 +122,7 @@ final class Proximity {
         return lists;
     }
 
-    private static int[] positions(Hit hit, WorkBudget budget) {
+    private static int[] positions(Hit hit, StepBudget budget) {
         if (hit instanceof Hit.Term term) {
             return term.positions();
         }

@@ -1,6 +1,6 @@
 package io.clusterjar.search.query;
 
-/** The limits of a query's size. Its work is limited by the request's {@code WorkBudget}. */
+/** The limits of a query's size. Its work is limited by the request's {@code StepBudget}. */
 final class QueryLimits {
 
     static final int MAX_QUERY_BYTES = 4 * 1024 * 1024;

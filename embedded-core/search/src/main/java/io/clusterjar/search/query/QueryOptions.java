@@ -1,11 +1,11 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.command.geo.GeoUnit;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Numbers;
 import io.clusterjar.search.index.SearchConfig;
-import io.clusterjar.search.index.WorkBudget;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.text.Language;
 import java.util.AbstractList;
@@ -54,7 +54,7 @@ public final class QueryOptions {
     private int dialect;
     private boolean explainScore;
     private long timeoutMs = -1;
-    private @Nullable WorkBudget budget;
+    private @Nullable StepBudget budget;
 
     public QueryOptions(SearchConfig config) {
         this.config = config;
@@ -76,7 +76,7 @@ public final class QueryOptions {
     }
 
     /** Returns the work that the request may still do. Call it after all options have been parsed. */
-    public WorkBudget budget() {
+    public StepBudget budget() {
         if (budget == null) {
             budget = config.budget(timeoutMs);
         }

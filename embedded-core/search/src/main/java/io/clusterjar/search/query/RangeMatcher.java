@@ -1,7 +1,7 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
-import io.clusterjar.search.index.WorkBudget;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
@@ -25,10 +25,10 @@ final class RangeMatcher implements Matcher {
     private final Source source;
     private final long bound;
     private final Hit hit;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private @Nullable Matcher listed;
 
-    RangeMatcher(Source source, long bound, Hit hit, WorkBudget budget) {
+    RangeMatcher(Source source, long bound, Hit hit, StepBudget budget) {
         this.source = source;
         this.bound = bound;
         this.hit = hit;

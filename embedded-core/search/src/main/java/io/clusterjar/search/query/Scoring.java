@@ -1,7 +1,7 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
-import io.clusterjar.search.index.WorkBudget;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class Scoring {
     private static final float B_LEGACY = 0.5f;
 
     private final QueryOptions options;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private final int documentCount;
     private final double averageLength;
     private double best;

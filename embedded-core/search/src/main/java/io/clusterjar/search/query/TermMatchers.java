@@ -1,11 +1,11 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Posting;
 import io.clusterjar.search.index.Postings;
-import io.clusterjar.search.index.WorkBudget;
 import io.clusterjar.search.query.Clause.Pattern;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldMask;
@@ -26,11 +26,11 @@ final class TermMatchers {
     private static final int COMPARED_BYTES_PER_UNIT = 16;
 
     private final Index index;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private int termCount;
     private boolean reachedExpansionLimit;
 
-    TermMatchers(Index index, WorkBudget budget) {
+    TermMatchers(Index index, StepBudget budget) {
         this.index = index;
         this.budget = budget;
     }

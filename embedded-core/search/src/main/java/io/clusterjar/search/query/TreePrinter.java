@@ -1,9 +1,9 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.util.Numbers;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
-import io.clusterjar.search.index.WorkBudget;
 import io.clusterjar.search.query.Clause.Operator;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldMask;
@@ -21,15 +21,15 @@ final class TreePrinter {
     static final int WORK_PER_BYTE = 4;
 
     private final Index index;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private final StringBuilder out = new StringBuilder();
 
-    private TreePrinter(Index index, WorkBudget budget) {
+    private TreePrinter(Index index, StepBudget budget) {
         this.index = index;
         this.budget = budget;
     }
 
-    static String print(Node root, Index index, WorkBudget budget) {
+    static String print(Node root, Index index, StepBudget budget) {
         TreePrinter printer = new TreePrinter(index, budget);
         printer.print(root, "");
         return printer.out.toString();

@@ -1,7 +1,7 @@
 package io.clusterjar.search.query;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
-import io.clusterjar.search.index.WorkBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +31,7 @@ final class UnionMatcher implements Matcher {
     private final List<Matcher> matchers;
     private final double weight;
     private final boolean stopsAtFirstHit;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private final long bound;
     private final PriorityQueue<Operand> waiting =
             new PriorityQueue<>(Comparator.comparingInt(operand -> operand.candidate));
@@ -40,7 +40,7 @@ final class UnionMatcher implements Matcher {
     private final List<Operand> tested = new ArrayList<>();
 
     /** As in Redis, a pattern or a fuzzy word stops at its first hit, so only one of its terms scores in a document. */
-    UnionMatcher(List<Matcher> matchers, double weight, boolean stopsAtFirstHit, WorkBudget budget) {
+    UnionMatcher(List<Matcher> matchers, double weight, boolean stopsAtFirstHit, StepBudget budget) {
         this.matchers = matchers;
         this.weight = weight;
         this.stopsAtFirstHit = stopsAtFirstHit;

@@ -35,7 +35,7 @@ public final class ExplainCommands implements CommandGroup {
         boolean isOneString = definition == Command.FT_EXPLAIN;
         if (args.count() < 3) {
             String name = isOneString ? "FT.EXPLAIN" : "FT.EXPLAINCLI";
-            throw new CommandError("ERR wrong number of arguments for '" + name + "' command");
+            throw CommandError.wrongArity(name);
         }
         Index index = indexes.require(call, args.text(1));
         SearchRequest request = new SearchRequest(args, indexes.config());

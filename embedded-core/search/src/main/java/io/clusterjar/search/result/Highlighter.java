@@ -2,10 +2,10 @@ package io.clusterjar.search.result;
 
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
-import io.clusterjar.search.index.WorkBudget;
 import io.clusterjar.search.query.Match;
 import io.clusterjar.search.result.Excerpts.Mark;
 import io.clusterjar.search.result.HighlightOptions.Summary;
@@ -30,7 +30,7 @@ final class Highlighter {
     private final Call call;
     private final Index index;
     private final SearchRequest request;
-    private final WorkBudget budget;
+    private final StepBudget budget;
 
     Highlighter(Call call, Index index, SearchRequest request) {
         this.call = call;

@@ -36,7 +36,7 @@ public final class SearchCommands implements CommandGroup {
     /** Parses the arguments of {@code FT.SEARCH}, including the command name. */
     public SearchRequest parse(Args args) {
         if (args.count() < 3) {
-            throw new CommandError("ERR wrong number of arguments for 'FT.SEARCH' command");
+            throw CommandError.wrongArity("FT.SEARCH");
         }
         SearchRequest request = parseWithAnyScorer(args);
         request.options().checkScorer();

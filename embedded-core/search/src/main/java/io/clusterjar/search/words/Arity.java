@@ -9,7 +9,7 @@ final class Arity {
 
     static void check(Call call, String command, int min, int max) {
         if (call.args().count() < min || call.args().count() > max) {
-            throw new CommandError("ERR wrong number of arguments for '" + command + "' command");
+            throw CommandError.wrongArity(command);
         }
     }
 }

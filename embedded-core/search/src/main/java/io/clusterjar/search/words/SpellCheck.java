@@ -2,13 +2,13 @@ package io.clusterjar.search.words;
 
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.index.Dictionaries;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Posting;
-import io.clusterjar.search.index.WorkBudget;
 import io.clusterjar.search.query.EditDistance;
 import io.clusterjar.search.query.Query;
 import io.clusterjar.search.query.QueryOptions;
@@ -31,7 +31,7 @@ final class SpellCheck {
     private final Index index;
     private final Dictionaries dictionaries;
     private final QueryOptions options;
-    private final WorkBudget budget;
+    private final StepBudget budget;
     private final Set<String> included = new LinkedHashSet<>();
     private final Set<String> excluded = new LinkedHashSet<>();
     private final Set<String> includedWords = new LinkedHashSet<>();

@@ -7,7 +7,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.search.index.WorkBudget;
+import io.clusterjar.search.index.Timeouts;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.words.Suggestions.Suggestion;
 import java.util.List;
@@ -121,7 +121,7 @@ public final class SuggestionCommands implements CommandGroup {
         Suggestions suggestions = call.read(1, Suggestions.class);
         List<Suggestion> found = suggestions == null
                 ? List.of()
-                : suggestions.complete(call.args().text(2), fuzzy, max, new WorkBudget(WorkBudget.MAX_UNITS));
+                : suggestions.complete(call.args().text(2), fuzzy, max, Timeouts.budget(0));
         return write(call.reply(), found, withScores, withPayloads);
     }
 

@@ -1,11 +1,11 @@
 package io.clusterjar.search.words;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.store.ModuleInput;
 import io.clusterjar.engine.store.ModuleOutput;
 import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.search.index.WorkBudget;
 import io.clusterjar.search.query.EditDistance;
 import io.clusterjar.search.text.Terms;
 import io.clusterjar.search.vector.Smallest;
@@ -76,7 +76,7 @@ public final class Suggestions extends ModuleValue {
     }
 
     /** Returns the best completions of a prefix. A fuzzy lookup allows one edit in the prefix. */
-    List<Suggestion> complete(String prefix, boolean fuzzy, long max, WorkBudget budget) {
+    List<Suggestion> complete(String prefix, boolean fuzzy, long max, StepBudget budget) {
         String folded = Terms.lowerCase(prefix);
         int[] typed = EditDistance.characters(folded);
         Smallest<Suggestion> best = new Smallest<>(

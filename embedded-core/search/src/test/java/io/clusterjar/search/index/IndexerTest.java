@@ -2,6 +2,7 @@ package io.clusterjar.search.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.store.Database;
@@ -42,10 +43,10 @@ class IndexerTest {
         Field number = schema.fields().get(0);
         Field place = schema.fields().get(1);
 
-        assertThat(index.range(number, 10, false, 12, true, new WorkBudget(2)))
+        assertThat(index.range(number, 10, false, 12, true, new StepBudget(2, Timeouts.ERROR)))
                 .extracting(Document::key)
                 .containsExactly("n11", "n12");
-        assertThat(index.withinRadius(place, 0, 5, 1200, new WorkBudget(6)))
+        assertThat(index.withinRadius(place, 0, 5, 1200, new StepBudget(6, Timeouts.ERROR)))
                 .extracting(Document::key)
                 .containsExactly("p499", "p500", "p501");
     }

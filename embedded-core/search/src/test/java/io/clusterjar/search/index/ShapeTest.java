@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Shape.Relation;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class ShapeTest {
     private static final String FRAME = "POLYGON((0 0,9 0,9 9,0 9,0 0), (4 4,5 4,5 5,4 5,4 4))";
 
     private final Shape frame = Shape.parse(FRAME);
-    private final WorkBudget budget = WorkBudget.ofTimeout(0);
+    private final StepBudget budget = Timeouts.budget(0);
 
     @ParameterizedTest
     @CsvSource(
@@ -46,8 +47,8 @@ class ShapeTest {
         Shape largest = Shape.parse("POLYGON((" + points + "))");
 
         assertThatThrownBy(() -> Shape.parse("POLYGON((0 0," + points + "))")).hasMessageContaining("limited to");
-        assertThatThrownBy(() -> largest.is(Relation.WITHIN, largest, WorkBudget.ofTimeout(500)))
-                .hasMessage(WorkBudget.TIMEOUT);
+        assertThatThrownBy(() -> largest.is(Relation.WITHIN, largest, Timeouts.budget(500)))
+                .hasMessage(Timeouts.ERROR);
     }
 
     @Test

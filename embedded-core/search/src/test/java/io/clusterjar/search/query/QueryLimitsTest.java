@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.search.index.WorkBudget;
+import io.clusterjar.search.index.Timeouts;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -106,9 +106,9 @@ class QueryLimitsTest {
     @Test
     void shouldNotScanAllDocumentsWhenOneOperandIsSelective() {
         String fill = "for i=1,ARGV[1] do redis.call('HSET','k'..i,'t','common','g','usual','n',i,'p','1,2') end";
-        server.run("EVAL", fill, "0", String.valueOf(WorkBudget.UNITS_PER_MS / 8));
+        server.run("EVAL", fill, "0", String.valueOf(Timeouts.STEPS_PER_MS / 8));
         for (String broad : List.of("@n:[0 inf]", "-dog", "~common", "common", "com*", "@g:{usual}", "@p:[1 2 5 km]")) {
-            assertEquals("-" + WorkBudget.TIMEOUT, server.search(broad, "TIMEOUT", "1"), broad);
+            assertEquals("-" + Timeouts.ERROR, server.search(broad, "TIMEOUT", "1"), broad);
             assertEquals("k7", server.search(broad + " @n:[7 7]", "TIMEOUT", "1"), broad);
             assertEquals("k7 k9", server.search("(@n==7|@n==9) (" + broad + "|fox)", "TIMEOUT", "1"), broad);
             assertEquals("a", server.search("(" + broad + "|fox) @g:{rare}", "TIMEOUT", "1"), broad);

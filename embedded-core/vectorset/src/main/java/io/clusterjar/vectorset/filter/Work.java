@@ -1,6 +1,6 @@
 package io.clusterjar.vectorset.filter;
 
-import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 
 /** Limits the work of a filter in one command. A step is about the cost of reading a byte. */
 final class Work {
@@ -9,12 +9,10 @@ final class Work {
     /** The cost of creating or converting a value. */
     static final int VALUE_STEPS = 32;
 
-    private long steps;
+    private final StepBudget steps =
+            new StepBudget(MAX_STEPS, "ERR FILTER exceeds the limit of " + MAX_STEPS + " steps");
 
     void spend(long more) {
-        steps += more;
-        if (steps > MAX_STEPS) {
-            throw new CommandError("ERR FILTER exceeds the limit of " + MAX_STEPS + " steps");
-        }
+        steps.spend(more);
     }
 }

@@ -1,0 +1,22 @@
+package io.clusterjar.search.index;
+
+import io.clusterjar.engine.command.StepBudget;
+
+/** Converts the timeout of a query to steps. One step is about one posting, one row or 16 bytes. */
+public final class Timeouts {
+    public static final String ERROR = "Timeout limit was reached";
+
+    /** The steps that one millisecond of a timeout allows. */
+    public static final long STEPS_PER_MS = 200_000;
+
+    /** The limit of every command, also without a timeout. */
+    public static final long MAX_STEPS = 1_000_000_000;
+
+    private Timeouts() {}
+
+    /** Returns the budget of a timeout, where 0 means the largest budget. */
+    public static StepBudget budget(long timeoutMs) {
+        boolean isLargest = timeoutMs == 0 || timeoutMs > MAX_STEPS / STEPS_PER_MS;
+        return new StepBudget(isLargest ? MAX_STEPS : timeoutMs * STEPS_PER_MS, ERROR);
+    }
+}
