@@ -10,10 +10,12 @@ import io.clusterjar.search.index.Definitions.Definition;
 import io.clusterjar.search.schema.IndexOption;
 import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.Stemmers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ public final class Indexes implements KeyspaceListener {
     private final Stemmers stemmers = new Stemmers();
     private final SortedMap<String, Indexer> indexers = new TreeMap<>();
     private final TemporaryIndexes temporary;
+    private final List<Consumer<Index>> dropListeners = new ArrayList<>();
     private Definitions definitions = new Definitions();
 
     public Indexes(ModuleContext context) {
@@ -47,6 +50,11 @@ public final class Indexes implements KeyspaceListener {
     /** Returns the dictionaries. A flush or a load replaces the object. */
     public Dictionaries dictionaries() {
         return definitions.dictionaries;
+    }
+
+    /** Registers a listener for each index that is dropped, flushed or replaced by a load. */
+    public void onDropped(Consumer<Index> listener) {
+        dropListeners.add(listener);
     }
 
     // ---- Lookups
@@ -220,6 +228,7 @@ public final class Indexes implements KeyspaceListener {
     private void close(Index index) {
         index.markDropped();
         temporary.remove(index);
+        dropListeners.forEach(listener -> listener.accept(index));
     }
 
     private Indexer newIndexer(Definition definition) {
