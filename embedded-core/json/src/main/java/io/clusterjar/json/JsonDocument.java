@@ -11,15 +11,17 @@ import io.clusterjar.json.value.JsonContainer;
 import io.clusterjar.json.value.JsonParser;
 import io.clusterjar.json.value.JsonValue;
 import io.clusterjar.json.value.JsonWriter;
+import io.clusterjar.json.value.TreeParser;
 import java.util.function.LongPredicate;
 
-/** The value of a JSON key. It is saved as CBOR (encoding version 4), and also loaded from text (version 3). */
+/** The value of a JSON key. It is saved as CBOR, and also loaded from the encodings of older releases. */
 public final class JsonDocument extends ModuleValue {
     /** The largest document, measured like {@code JSON.DEBUG MEMORY}. */
     static final long MAX_BYTES = 512L * 1024 * 1024;
 
     static final ModuleType TYPE = new Type();
 
+    private static final int TREE_ENCODING = 0;
     private static final int TEXT_ENCODING = 3;
     private static final int CBOR_ENCODING = 4;
     private static final int OVERHEAD_BYTES = 24;
@@ -77,19 +79,18 @@ public final class JsonDocument extends ModuleValue {
 
         @Override
         public ModuleValue load(ModuleInput in, int encodingVersion) {
-            if (encodingVersion != TEXT_ENCODING && encodingVersion != CBOR_ENCODING) {
-                throw in.corrupt("unsupported JSON encoding version " + encodingVersion);
-            }
-            byte[] encoded = in.string();
             LongPredicate reserve = bytes -> {
                 in.reserveMemory(bytes);
                 return true;
             };
             try {
                 return new JsonDocument(
-                        encodingVersion == TEXT_ENCODING
-                                ? JsonParser.parse(encoded, null, reserve)
-                                : CborParser.parse(encoded, reserve));
+                        switch (encodingVersion) {
+                            case TREE_ENCODING -> TreeParser.parse(in, reserve);
+                            case TEXT_ENCODING -> JsonParser.parse(in.string(), null, reserve);
+                            case CBOR_ENCODING -> CborParser.parse(in.string(), reserve);
+                            default -> throw in.corrupt("unsupported JSON encoding version " + encodingVersion);
+                        });
             } catch (CommandError invalid) {
                 throw in.corrupt(invalid.text());
             }

@@ -28,6 +28,47 @@ final class Accumulator {
     private long areaFrom;
     private long areaTo;
 
+    /** Returns the totals of values without timestamps. */
+    static Accumulator of(double... values) {
+        Accumulator totals = new Accumulator();
+        for (double value : values) {
+            totals.add(0, value);
+        }
+        return totals;
+    }
+
+    /** Returns totals from which only the count, the average and the variance follow. */
+    static Accumulator ofSums(long count, double sum, double sumOfSquares) {
+        Accumulator totals = new Accumulator();
+        totals.numbers = count;
+        totals.sum = sum;
+        totals.sumOfSquares = sumOfSquares;
+        if (count > 0) {
+            totals.mean = sum / count;
+            totals.min = count == 1 ? sum : Double.NEGATIVE_INFINITY;
+            totals.max = count == 1 ? sum : Double.POSITIVE_INFINITY;
+        }
+        return totals;
+    }
+
+    /** Returns totals whose sum has overflowed, from which only the average follows. */
+    static Accumulator ofMean(long count, double mean) {
+        Accumulator totals = ofSums(count, Double.POSITIVE_INFINITY, 0);
+        totals.mean = mean;
+        return totals;
+    }
+
+    /** Returns totals from which only the time-weighted average follows. The area ends at the last sample. */
+    static Accumulator ofArea(long count, double area, long areaFrom, Sample last) {
+        Accumulator totals = new Accumulator();
+        totals.numbers = count;
+        totals.area = area;
+        totals.areaFrom = areaFrom;
+        totals.lastTimestamp = totals.areaTo = last.timestamp();
+        totals.last = last.value();
+        return totals;
+    }
+
     /** Empties the bucket. */
     void reset() {
         numbers = nans = lastTimestamp = areaFrom = areaTo = 0;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A compaction rule of a source series, with the totals of its open bucket. */
 final class Rule {
-    private static final long NO_BUCKET = -1;
+    static final long NO_BUCKET = -1;
     private static final Sample NO_NEIGHBOUR = new Sample(0, Double.NaN);
 
     private final byte[] destination;
@@ -73,6 +73,12 @@ final class Rule {
         openStart = source.isEmpty() ? NO_BUCKET : buckets.start(source.lastTimestamp());
         open = source.isEmpty() ? new Accumulator() : accumulate(source, openStart);
         before = source.isEmpty() ? NO_NEIGHBOUR : neighbour(source, 0, openStart - 1, true);
+    }
+
+    /** Continues an open bucket whose totals already include the sample before it. */
+    void resume(long start, Accumulator totals) {
+        openStart = start;
+        open = totals;
     }
 
     /** Computes a closed bucket from the source. Returns null if it is empty. */

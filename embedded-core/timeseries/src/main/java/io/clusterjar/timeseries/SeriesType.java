@@ -7,15 +7,23 @@ import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.util.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * The encodings of a {@link Series}. {@link #PLAIN} is encoding 9 of Redis' module, without compaction rules. Redis'
- * encoding of rules is not known, so a series at either end of one is saved as {@link #LINKED}: the same fields,
- * followed by the source key and the rules.
+ * The encodings of a {@link Series}. {@link #PLAIN} is saved as encoding 9 of Redis' module, without compaction rules.
+ * The rules of that encoding are not known, so a series at either end of one is saved as {@link #LINKED}: the same
+ * fields, followed by the source key and the rules. Redis' older encodings load too, some with {@link RedisRules}.
  */
 final class SeriesType extends ModuleType {
-    static final SeriesType PLAIN = new SeriesType("TSDB-TYPE", 9);
+    static final SeriesType PLAIN = new SeriesType("TSDB-TYPE", SeriesType.NEWEST_VERSION);
     static final SeriesType LINKED = new SeriesType(OWN_PREFIX + "tsrule", 1);
+
+    /** The first of Redis' encodings that has chunks, from RedisTimeSeries 1.4. */
+    private static final int OLDEST_VERSION = 2;
+
+    private static final int FIRST_VERSION_WITH_POLICY = 3;
+    private static final int FIRST_VERSION_WITH_IGNORE = 8;
+    private static final int NEWEST_VERSION = 9;
 
     private static final long UNCOMPRESSED = 1;
     private static final long COMPRESSED = 2;
@@ -91,13 +99,15 @@ final class SeriesType extends ModuleType {
 
     @Override
     public ModuleValue load(ModuleInput in, int encodingVersion) {
-        if (encodingVersion != encodingVersionOf(id())) {
+        int oldest = isEncodingOnly() ? encodingVersionOf(id()) : OLDEST_VERSION;
+        if (encodingVersion < oldest || encodingVersion > encodingVersionOf(id())) {
             throw in.corrupt("encoding version " + encodingVersion + " of " + name() + " is not supported");
         }
-        byte[] key = in.string();
-        Series series = new Series(loadSettings(in), loadLabels(in));
-        series.onAdded(key);
-        refuseRealRules(in);
+        int version = isEncodingOnly() ? NEWEST_VERSION : encodingVersion;
+        Series series = loadHeader(in, version);
+        int rules = in.count();
+        requireKnownRules(in, rules > 0, version);
+        series.setRules(loadRules(in, rules, RedisRules::load));
         for (int remaining = in.count(); remaining > 0; remaining--) {
             Chunk chunk = Chunk.load(in, series.settings().compressed());
             if (chunk.count() > 0 && !series.isAfterLast(chunk.firstTimestamp())) {
@@ -111,18 +121,26 @@ final class SeriesType extends ModuleType {
         return series;
     }
 
-    private static Settings loadSettings(ModuleInput in) {
+    private static Series loadHeader(ModuleInput in, int version) {
+        byte[] key = in.string();
         long retentionMs = in.unsigned();
         long chunkBytes = in.unsigned();
         long encoding = in.unsigned();
+        if (version < NEWEST_VERSION) {
+            // Older releases allow any chunk size, and write 0 for the default encoding.
+            chunkBytes = Settings.nearestChunkSize(chunkBytes);
+            encoding = (encoding & UNCOMPRESSED) == 0 ? COMPRESSED : UNCOMPRESSED;
+        }
         // The last timestamp, the last value and the number of samples follow from the chunks.
         in.unsigned();
         in.float64();
         in.unsigned();
-        long policy = in.unsigned();
-        refuseRealRules(in);
-        long ignoredGapMs = in.unsigned();
-        double ignoredChange = in.float64();
+        long policy = version < FIRST_VERSION_WITH_POLICY ? 0 : in.unsigned();
+        boolean hasSource = in.unsigned() != 0;
+        requireKnownRules(in, hasSource, version);
+        byte[] sourceKey = hasSource ? in.string() : null;
+        long ignoredGapMs = version < FIRST_VERSION_WITH_IGNORE ? 0 : in.unsigned();
+        double ignoredChange = version < FIRST_VERSION_WITH_IGNORE ? 0 : in.float64();
         if (retentionMs < 0
                 || !Settings.isChunkSize(chunkBytes)
                 || (encoding != UNCOMPRESSED && encoding != COMPRESSED)
@@ -132,13 +150,17 @@ final class SeriesType extends ModuleType {
                 || !(ignoredChange >= 0)) {
             throw in.corrupt("a time series has invalid settings");
         }
-        return new Settings(
+        Settings settings = new Settings(
                 retentionMs,
                 (int) chunkBytes,
                 encoding == COMPRESSED,
                 DuplicatePolicy.values()[(int) policy],
                 ignoredGapMs,
                 ignoredChange);
+        Series series = new Series(settings, loadLabels(in));
+        series.onAdded(key);
+        series.setSourceKey(sourceKey);
+        return series;
     }
 
     private static List<Label> loadLabels(ModuleInput in) {
@@ -149,23 +171,28 @@ final class SeriesType extends ModuleType {
         return labels;
     }
 
-    private static void refuseRealRules(ModuleInput in) {
-        if (in.unsigned() != 0) {
-            throw in.corrupt("Redis' encoding of compaction rules in TSDB-TYPE is not supported; run TS.DELETERULE"
-                    + " before saving, or transfer the series with DUMP and RESTORE");
+    private static void requireKnownRules(ModuleInput in, boolean isLinked, int version) {
+        if (isLinked && !RedisRules.canLoad(version)) {
+            throw in.corrupt(
+                    "compaction rules in TSDB-TYPE load only from Redis Stack 7.2 to Redis 8.4, not from encoding"
+                            + " version " + version
+                            + "; run TS.DELETERULE before saving, or transfer the series with DUMP and RESTORE");
         }
     }
 
     private static void loadLinks(ModuleInput in, Series series) {
         series.setSourceKey(in.unsigned() == 0 ? null : in.string());
-        int count = in.count();
+        series.setRules(loadRules(in, in.count(), Rule::load));
+    }
+
+    private static List<Rule> loadRules(ModuleInput in, int count, Function<ModuleInput, Rule> loader) {
         if (count > Series.MAX_RULES) {
             throw in.corrupt("a time series has more than " + Series.MAX_RULES + " compaction rules");
         }
         List<Rule> rules = new ArrayList<>();
         while (rules.size() < count) {
-            rules.add(Rule.load(in));
+            rules.add(loader.apply(in));
         }
-        series.setRules(rules);
+        return rules;
     }
 }

@@ -24,6 +24,10 @@ record Settings(
         return bytes >= MIN_CHUNK_BYTES && bytes <= MAX_CHUNK_BYTES && bytes % Long.BYTES == 0;
     }
 
+    static long nearestChunkSize(long bytes) {
+        return Math.max(MIN_CHUNK_BYTES, Math.min(MAX_CHUNK_BYTES, bytes)) / Long.BYTES * Long.BYTES;
+    }
+
     String encoding() {
         return compressed ? "compressed" : "uncompressed";
     }
