@@ -26,17 +26,19 @@ final class CallerChecks implements CommandCheck {
 
     private final Settings settings;
     private final AccessControl access;
+    private final CommandTable commands;
     private final Stage stage;
 
-    private CallerChecks(Settings settings, AccessControl access, Stage stage) {
+    private CallerChecks(Settings settings, AccessControl access, CommandTable commands, Stage stage) {
         this.settings = settings;
         this.access = access;
+        this.commands = commands;
         this.stage = stage;
     }
 
-    static void addTo(CommandChecks checks, Settings settings, AccessControl access) {
+    static void addTo(CommandChecks checks, Settings settings, AccessControl access, CommandTable commands) {
         for (Stage stage : STAGES) {
-            checks.set(stage, new CallerChecks(settings, access, stage));
+            checks.set(stage, new CallerChecks(settings, access, commands, stage));
         }
     }
 
@@ -103,14 +105,25 @@ final class CallerChecks implements CommandCheck {
                 : NO_MULTI;
     }
 
-    private static @Nullable Rejection checkPermissions(Request request) {
+    private @Nullable Rejection checkPermissions(Request request) {
         if (!request.caller().isRestricted()) {
             return null;
         }
         Session session = request.session();
         int database = session.transaction.nextDatabase(session.database());
         Denial denial = session.user().checkPermissions(request.command(), request.args(), database);
+        Command publicForm = denial == null ? publicFormOf(request.command()) : null;
+        if (publicForm != null) {
+            denial = session.user().checkPermissions(publicForm, request.args(), database);
+        }
         return denial == null ? null : Rejection.of(denial);
+    }
+
+    /** Returns the command that an internal one stands for, such as {@code FT.DICTADD} for {@code _FT.DICTADD}. */
+    private @Nullable Command publicFormOf(Command command) {
+        return command.name().startsWith("_")
+                ? commands.findOriginal(command.name().substring(1))
+                : null;
     }
 
     private static @Nullable Rejection checkSubscription(Request request) {

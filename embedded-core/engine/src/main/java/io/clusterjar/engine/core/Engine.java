@@ -81,7 +81,7 @@ public final class Engine implements Settings.Listener, Pauses.Listener {
                 usedMemory,
                 ports.random().fork("evict"));
 
-        CallerChecks.addTo(checks, settings, access);
+        CallerChecks.addTo(checks, settings, access, commands);
         checks.set(CommandCheck.Stage.PAUSE, new PauseCheck(pauses));
         memoryCheck = new MemoryCheck(env.time(), ports.memory(), checks, eviction);
         checks.set(CommandCheck.Stage.MEMORY, memoryCheck);

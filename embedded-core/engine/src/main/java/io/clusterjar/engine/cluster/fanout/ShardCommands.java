@@ -12,6 +12,7 @@ import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.command.NumericArgs;
 import io.clusterjar.engine.command.Reply;
+import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.EngineCall;
@@ -75,10 +76,16 @@ final class ShardCommands implements CommandGroup {
         }
     }
 
-    private record Step(SlotSet slots, Set<String> excluded, boolean isSupplement) implements Shards.Step {
+    private record Step(SlotSet slots, Set<String> excluded, boolean isSupplement, Caller caller)
+            implements Shards.Step {
         @Override
         public boolean includes(byte[] key) {
-            return slots.get(Slots.slotOf(key)) && (excluded.isEmpty() || !excluded.contains(Bytes.text(key)));
+            boolean isIncluded =
+                    slots.get(Slots.slotOf(key)) && (excluded.isEmpty() || !excluded.contains(Bytes.text(key)));
+            if (isIncluded) {
+                requireReadable(caller, key);
+            }
+            return isIncluded;
         }
     }
 
@@ -121,10 +128,10 @@ final class ShardCommands implements CommandGroup {
         SlotSet own = state.get().myself().slots();
         call.reply().array(3);
         call.reply().bulk((slots.isEmpty() ? own : held(slots)).toBytes());
-        writeMigrations(call.reply(), db, definition == Kind.READ && slots.isEmpty());
+        writeMigrations(engineCall, db, definition == Kind.READ && slots.isEmpty());
         int selected = engineCall.session().database();
         engineCall.session().setDatabase(db.index());
-        step = new Step(slots.isEmpty() ? own : slots, excluded, !slots.isEmpty());
+        step = new Step(slots.isEmpty() ? own : slots, excluded, !slots.isEmpty(), engineCall.caller());
         try {
             engineCall.run(engineCall.caller(), command, request);
         } finally {
@@ -155,6 +162,7 @@ final class ShardCommands implements CommandGroup {
         Command command = commands.findOriginal(request.text(0));
         if (command == null
                 || command.spec().module() == null
+                || command.name().startsWith("_")
                 || command.hasKeys()
                 || !command.spec().acceptsArgCount(request.count())
                 || (kind == Kind.READ && command.has(CommandFlag.WRITE))) {
@@ -167,7 +175,15 @@ final class ShardCommands implements CommandGroup {
         return command;
     }
 
-    private void writeMigrations(Reply reply, Database db, boolean wanted) {
+    /** Any client can send these commands. Omitting a forbidden key instead would make the merged result partial. */
+    private static void requireReadable(Caller caller, byte[] key) {
+        if (caller.isRestricted() && !caller.session().user().mayReadKey(key)) {
+            throw new CommandError("NOPERM masteruser has no permissions to read a key that the request covers");
+        }
+    }
+
+    private void writeMigrations(EngineCall call, Database db, boolean wanted) {
+        Reply reply = call.reply();
         ClusterState cluster = state.get();
         int start = reply.out().length();
         int count = 0;
@@ -175,10 +191,12 @@ final class ShardCommands implements CommandGroup {
         for (int slot = wanted ? open.next(0) : -1; slot >= 0; slot = open.next(slot + 1)) {
             KnownNode target = cluster.migratingTo(slot);
             if (target != null && cluster.myself().slots().get(slot)) {
+                List<byte[]> keys = db.keysInSlot(slot, Integer.MAX_VALUE);
+                keys.forEach(key -> requireReadable(call.caller(), key));
                 reply.array(3);
                 reply.integer(slot);
                 reply.bulk(target.id());
-                reply.bulks(db.keysInSlot(slot, Integer.MAX_VALUE));
+                reply.bulks(keys);
                 count++;
             }
         }

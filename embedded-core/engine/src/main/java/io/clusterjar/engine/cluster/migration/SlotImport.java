@@ -6,6 +6,7 @@ import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.NumericArgs;
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.Connection;
@@ -155,13 +156,21 @@ final class SlotImport extends MigrationTask {
     private CallOutcome write(EngineCall call, Args args) {
         Command command = Objects.requireNonNull(
                 ports.commands().findOriginal(args.text(0).toLowerCase(Locale.ROOT)));
-        Rejection rejection = ports.nestedCalls().check(CommandCheck.Stage.MEMORY, call.caller(), command, args);
-        if (rejection != null) {
-            throw new CommandError(rejection.text());
+        // Any client can send these messages. Only the user of the cluster's own nodes needs no access to the keys.
+        if (!call.session().user().name().equals(ports.config().text(ConfigKey.MASTERUSER))) {
+            require(CommandCheck.Stage.PERMISSIONS, call, command, args);
         }
+        require(CommandCheck.Stage.MEMORY, call, command, args);
         call.run(call.caller(), command, args);
         call.propagateNothing();
         return call.reply().done();
+    }
+
+    private void require(CommandCheck.Stage stage, EngineCall call, Command command, Args args) {
+        Rejection rejection = ports.nestedCalls().check(stage, call.caller(), command, args);
+        if (rejection != null) {
+            throw new CommandError(rejection.text());
+        }
     }
 
     /** Claims the slots at a config epoch above all that either node knows, and returns that epoch. */
