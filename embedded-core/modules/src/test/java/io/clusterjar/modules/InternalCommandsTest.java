@@ -96,7 +96,8 @@ class InternalCommandsTest {
         try (LocalClient app = client(other, "~app:* +@all")) {
             run(app, prefix + "BEGIN " + task + " " + idOf(owner) + " " + slot + "-" + slot + " valkey");
 
-            assertThatThrownBy(() -> run(app, prefix + "DEL " + task + " " + SECRET)).hasMessageContaining("NOPERM");
+            assertThatThrownBy(() -> run(app, prefix + "DEL " + task + " " + SECRET))
+                    .hasMessageContaining("NOPERM");
             other.execute("CONFIG", "SET", "masteruser", "app");
             assertThat(run(app, prefix + "DEL " + task + " " + SECRET)).isEqualTo(0L);
         }

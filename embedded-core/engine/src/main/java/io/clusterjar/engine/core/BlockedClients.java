@@ -1,6 +1,7 @@
 package io.clusterjar.engine.core;
 
 import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.intercept.RequestRule;
@@ -133,6 +134,17 @@ public final class BlockedClients implements KeyListener {
         blockForRetry(BlockingState.Cause.REPLY_MEMORY, client, command, args, false);
     }
 
+    /** Postpones a request that has changed nothing until {@link #onModuleReady}. Requires a call that may block. */
+    public CallOutcome awaitModule(EngineCall call) {
+        blockForRetry(
+                BlockingState.Cause.MODULE,
+                call.connection(),
+                call.command(),
+                call.args().detach(),
+                false);
+        return Outcomes.WAITING;
+    }
+
     private void blockForRetry(
             BlockingState.Cause cause, Connection client, Command command, Args args, boolean unread) {
         BlockingState state = new BlockingState(cause, client, BlockingState.NO_DEADLINE, nextSequence++);
@@ -158,6 +170,14 @@ public final class BlockedClients implements KeyListener {
         long atMs = saturated(env.monotonicMs(), delayMs);
         if (state != null && atMs < state.deadlineMs) {
             shortenWait(state, state.deadlineMs - atMs);
+        }
+    }
+
+    /** Starts the timeout of a parked client again. */
+    public void restartTimeout(Connection client, long timeoutMs) {
+        BlockingState state = client.blocking;
+        if (state != null) {
+            shortenWait(state, state.deadlineMs - saturated(env.monotonicMs(), timeoutMs));
         }
     }
 
@@ -486,8 +506,17 @@ public final class BlockedClients implements KeyListener {
 
     /** Schedules paused clients to retry at the end of the iteration. */
     void onPauseEnded() {
+        scheduleRetries(BlockingState.Cause.PAUSE);
+    }
+
+    /** Schedules the clients that wait for a module to retry at the end of the iteration. */
+    public void onModuleReady() {
+        scheduleRetries(BlockingState.Cause.MODULE);
+    }
+
+    private void scheduleRetries(BlockingState.Cause cause) {
         for (BlockingState state : new ArrayList<>(blocked.values())) {
-            if (state.cause == BlockingState.Cause.PAUSE) {
+            if (state.cause == cause) {
                 scheduleRetry(state);
             }
         }

@@ -21,12 +21,14 @@ final class BlockingState {
         PAUSE,
         /** Waits for memory for its reply. */
         REPLY_MEMORY,
+        /** Waits for a module to finish work in the background. */
+        MODULE,
         /** Waits for an injected delay to elapse. */
         DELAY;
 
         /** Returns true if the client blocks before its command runs. */
         boolean precedesCommand() {
-            return this == PAUSE || this == REPLY_MEMORY || this == DELAY;
+            return this == PAUSE || this == REPLY_MEMORY || this == MODULE || this == DELAY;
         }
     }
 
@@ -39,7 +41,7 @@ final class BlockingState {
     /** Tie-breaker for equal deadlines. */
     final long sequence;
 
-    /** The blocked command. It is retried for KEYS, PAUSE and REPLY_MEMORY. */
+    /** The blocked command. It is retried for KEYS, PAUSE, REPLY_MEMORY and MODULE. */
     @Nullable
     Command command;
 

@@ -103,7 +103,7 @@ public final class Clients {
             return false;
         }
         return switch (state.cause) {
-            case DELAY, REPLY_MEMORY -> true;
+            case DELAY, REPLY_MEMORY, MODULE -> true;
             case PAUSE -> execution.blocksRequests();
             case PARKED -> state.isLongRunningCommand();
             case KEYS -> false;

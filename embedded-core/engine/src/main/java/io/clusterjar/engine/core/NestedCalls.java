@@ -119,6 +119,14 @@ public final class NestedCalls implements Continuation {
         }
     }
 
+    /** Works like {@link #runWhenIdle}, for an action outside any command that reads the time of commands. */
+    public void runWithCurrentTimeWhenIdle(Runnable action) {
+        runWhenIdle(() -> {
+            env.time().update();
+            action.run();
+        });
+    }
+
     /** Drops the deferred actions when the node is reset. */
     void clearDeferred() {
         deferred.clear();

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.module;
 
+import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.RandomSource;
@@ -43,6 +45,24 @@ public interface ModuleContext {
 
     /** Runs a command as the server, without checks, and propagates it. Call it from a timer, not from a command. */
     void execute(int database, Args command);
+
+    /** Runs an action with the current time, as soon as no script is in progress. A reset discards a waiting action. */
+    void runWhenIdle(Runnable action);
+
+    /**
+     * Returns true if {@link #postpone} is possible: the caller is a client outside a transaction or script, or the
+     * command is a {@link Shards.Step}.
+     */
+    boolean canPostpone(Call call);
+
+    /**
+     * Ends a command that has neither replied nor changed anything. It runs again after {@link #retryPostponed}, or
+     * earlier, and its client waits meanwhile.
+     */
+    CallOutcome postpone(Call call);
+
+    /** Runs the postponed commands again at the end of the event-loop iteration. */
+    void retryPostponed();
 
     /** Returns the port to the other shards, or null outside cluster mode. Call it in {@link ServerModule#start}. */
     @Nullable

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * request to the same handler, which recognises its part by {@link #step()}.
  *
  * <p>The client gets an error, never a partial result, if a shard replies with one, cannot be reached, or does not
- * answer within {@code cluster-node-timeout} or five seconds, whichever is longer.
+ * answer within {@code cluster-node-timeout} or five seconds, whichever is longer. A step that is
+ * {@linkplain ModuleContext#postpone postponed} is sent again, and restarts that time.
  */
 public interface Shards {
     /** The part of a request that one master runs. */

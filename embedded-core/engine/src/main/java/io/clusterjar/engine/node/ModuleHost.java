@@ -10,6 +10,7 @@ import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Engine;
+import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.module.KeyspaceListener;
 import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.module.ModuleInstance;
@@ -100,6 +101,10 @@ public final class ModuleHost {
         return shards;
     }
 
+    private boolean isInStep() {
+        return shards != null && shards.step() != null;
+    }
+
     void reset() {
         if (shards != null) {
             shards.reset();
@@ -177,6 +182,28 @@ public final class ModuleHost {
         @Override
         public void execute(int database, Args command) {
             engine.nestedCalls().runWhenIdle(() -> engine.inProcessCalls().executeInternal(database, command));
+        }
+
+        @Override
+        public void runWhenIdle(Runnable action) {
+            engine.nestedCalls().runWithCurrentTimeWhenIdle(action);
+        }
+
+        @Override
+        public boolean canPostpone(Call call) {
+            return host.isInStep() || (EngineCall.of(call).mayBlock() && !call.mustObey());
+        }
+
+        @Override
+        public CallOutcome postpone(Call call) {
+            return host.isInStep()
+                    ? ClusterShards.postponeStep(call)
+                    : engine.blockedClients().awaitModule(EngineCall.of(call));
+        }
+
+        @Override
+        public void retryPostponed() {
+            engine.blockedClients().onModuleReady();
         }
     }
 }

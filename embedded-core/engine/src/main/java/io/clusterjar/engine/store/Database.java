@@ -79,6 +79,11 @@ public final class Database {
         keys = newKeyTable();
     }
 
+    /** Returns true if values can leave the heap without being changed. */
+    public boolean usesOffHeap() {
+        return offHeap != null;
+    }
+
     private KeyTable newKeyTable() {
         KeyTable table = offHeap == null
                 ? new KeyTable(hashSeed, bySlot, pendingInline)

@@ -91,6 +91,18 @@ public final class HashValue extends Value {
         return get(field, 0, field.length);
     }
 
+    /**
+     * Returns the value of a field, or null. The bytes stay valid until this hash changes, and are not copied if it is
+     * a table. The caller must not modify them.
+     */
+    public @Nullable Slice view(byte[] field) {
+        if (pack == null) {
+            return tableOrFail().get(field, 0, field.length);
+        }
+        byte[] value = get(field);
+        return value == null ? null : new Slice(value);
+    }
+
     /** Returns the length of a field's value, or 0 if the field does not exist. */
     public int valueLength(byte[] buffer, int offset, int length) {
         if (pack != null) {

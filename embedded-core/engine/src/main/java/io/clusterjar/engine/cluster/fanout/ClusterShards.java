@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterShards implements Shards {
     static final String CLUSTER_DOWN = "CLUSTERDOWN The cluster is down";
 
+    /** The status with which a step asks to be sent again. */
+    static final String POSTPONED = "POSTPONED";
+
     private final Engine engine;
     private final ClusterAgent agent;
     private final ShardLinks links;
@@ -85,6 +88,11 @@ public final class ClusterShards implements Shards {
     private CallOutcome start(ShardCommands.Kind kind, EngineCall call, Merger merger) {
         requireAvailable(call);
         return new FanOut(engine, agent.state(), links, kind, call, merger).start(call);
+    }
+
+    /** Ends the current step with a request to repeat it. Blocking would delay the other steps on its connection. */
+    public static CallOutcome postponeStep(Call call) {
+        return call.reply().status(POSTPONED);
     }
 
     static String unavailable(KnownNode node, String reason) {

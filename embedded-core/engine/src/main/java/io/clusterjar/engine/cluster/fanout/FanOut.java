@@ -93,9 +93,12 @@ final class FanOut {
         if (first.isEmpty()) {
             return merger.reply(call, List.of());
         }
-        long timeoutMs = Math.max(MIN_TIMEOUT_MS, call.config().number(ConfigKey.CLUSTER_NODE_TIMEOUT));
         send(first);
-        return call.park(timeoutMs, this::onTimeout, this::onEnd);
+        return call.park(timeoutMs(), this::onTimeout, this::onEnd);
+    }
+
+    private long timeoutMs() {
+        return Math.max(MIN_TIMEOUT_MS, engine.env().config().number(ConfigKey.CLUSTER_NODE_TIMEOUT));
     }
 
     private List<Step> firstSteps() {
@@ -137,8 +140,12 @@ final class FanOut {
             send(step);
             return;
         }
-        step.answered = true;
         StepReply parsed = reply == null ? null : StepReply.parse(reply);
+        if (parsed != null && parsed.result().equals(new RespValue.Status(ClusterShards.POSTPONED))) {
+            repeat(step);
+            return;
+        }
+        step.answered = true;
         step.reply = parsed;
         if (parsed == null) {
             step.error = refusal(step.node, reply);
@@ -150,6 +157,16 @@ final class FanOut {
         } else if (steps.stream().allMatch(each -> each.answered)) {
             onAllAnswered();
         }
+    }
+
+    /** Sends a postponed step again, also if the clock is frozen. Its shard is alive, so the timeout restarts. */
+    private void repeat(Step step) {
+        engine.blockedClients().restartTimeout(client, timeoutMs());
+        engine.env().timers().processor().nextSlice(FIRST_RETRY_MS, () -> {
+            if (!ended && !completing) {
+                links.send(step.node, step.words, reply -> onReply(step, reply));
+            }
+        });
     }
 
     private static String refusal(KnownNode node, @Nullable RespValue reply) {
