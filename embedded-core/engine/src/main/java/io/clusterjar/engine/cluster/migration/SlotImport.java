@@ -157,7 +157,8 @@ final class SlotImport extends MigrationTask {
         Command command = Objects.requireNonNull(
                 ports.commands().findOriginal(args.text(0).toLowerCase(Locale.ROOT)));
         // Any client can send these messages. Only the user of the cluster's own nodes needs no access to the keys.
-        if (!call.session().user().name().equals(ports.config().text(ConfigKey.MASTERUSER))) {
+        String masterUser = ports.config().text(ConfigKey.MASTERUSER);
+        if (!call.session().user().name().equals(masterUser.isEmpty() ? "default" : masterUser)) {
             require(CommandCheck.Stage.PERMISSIONS, call, command, args);
         }
         require(CommandCheck.Stage.MEMORY, call, command, args);
