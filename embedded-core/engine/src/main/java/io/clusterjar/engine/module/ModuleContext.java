@@ -20,6 +20,9 @@ public interface ModuleContext {
     /** Returns the wall-clock time, which is constant during a command. */
     long nowMs();
 
+    /** Returns the node's monotonic time, for measuring a duration. It is deterministic in a simulation. */
+    long monotonicNs();
+
     /** Returns the timers for periodic or delayed work. A clock advance stops at each of them, so keep them rare. */
     Timers timers();
 

@@ -150,6 +150,11 @@ public final class ModuleHost {
         }
 
         @Override
+        public long monotonicNs() {
+            return engine.env().clock().monotonicNs();
+        }
+
+        @Override
         public Timers timers() {
             return engine.env().timers();
         }
