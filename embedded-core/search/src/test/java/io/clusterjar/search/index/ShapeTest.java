@@ -15,7 +15,7 @@ class ShapeTest {
     /** A square with a square hole in the middle. */
     private static final String FRAME = "POLYGON((0 0,9 0,9 9,0 9,0 0), (4 4,5 4,5 5,4 5,4 4))";
 
-    private final Shape frame = Shape.parse(FRAME);
+    private final Shape frame = Shape.parse(FRAME, true);
     private final StepBudget budget = Timeouts.budget(0);
 
     @ParameterizedTest
@@ -33,7 +33,7 @@ class ShapeTest {
                 FRAME + "|true|true"
             })
     void shouldRelateShapesToPolygonWithHole(String wkt, boolean isWithin, boolean intersects) {
-        Shape shape = Shape.parse(wkt);
+        Shape shape = Shape.parse(wkt, true);
 
         assertThat(shape.is(Relation.WITHIN, frame, budget)).isEqualTo(isWithin);
         assertThat(frame.is(Relation.CONTAINS, shape, budget)).isEqualTo(isWithin);
@@ -44,9 +44,9 @@ class ShapeTest {
     @Test
     void shouldRefuseShapeOrComparisonWhenTooLarge() {
         String points = "0 0,".repeat(Shape.MAX_POINTS - 1) + "0 0";
-        Shape largest = Shape.parse("POLYGON((" + points + "))");
+        Shape largest = Shape.parse("POLYGON((" + points + "))", true);
 
-        assertThatThrownBy(() -> Shape.parse("POLYGON((0 0," + points + "))")).hasMessageContaining("limited to");
+        assertThatThrownBy(() -> Shape.parse("POLYGON((0 0," + points + "))", true)).hasMessageContaining("limited to");
         assertThatThrownBy(() -> largest.is(Relation.WITHIN, largest, Timeouts.budget(500)))
                 .hasMessage(Timeouts.ERROR);
     }
@@ -59,7 +59,7 @@ class ShapeTest {
             StringBuilder text = new StringBuilder(FRAME).deleteCharAt(random.nextInt(FRAME.length()));
             text.insert(random.nextInt(text.length()), alphabet.charAt(random.nextInt(alphabet.length())));
             try {
-                Shape shape = Shape.parse(text.toString());
+                Shape shape = Shape.parse(text.toString(), round % 2 == 0);
                 assertThat(shape.is(Relation.INTERSECTS, shape, budget)).isTrue();
             } catch (CommandError e) {
                 assertThat(e.text()).startsWith("Invalid geoshape");
