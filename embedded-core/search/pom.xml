@@ -18,6 +18,8 @@
     <module.name>io.clusterjar.search</module.name>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <internal-docs.phase>package</internal-docs.phase>
+    <!-- Lucene 9 has the stems of Snowball 2.1, as Redis does. Lucene 10 has other stems and needs Java 21. -->
+    <lucene.version>9.12.3</lucene.version>
   </properties>
 
   <dependencies>
@@ -30,15 +32,9 @@
       <artifactId>clusterjar-json</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.opennlp</groupId>
-      <artifactId>opennlp-tools</artifactId>
-      <version>${opennlp.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-analysis-common</artifactId>
+      <version>${lucene.version}</version>
     </dependency>
     <dependency>
       <groupId>commons-codec</groupId>
@@ -109,14 +105,14 @@
             <configuration>
               <artifactSet>
                 <includes>
-                  <include>org.apache.opennlp:*</include>
+                  <include>org.apache.lucene:*</include>
                   <include>commons-codec:*</include>
                 </includes>
               </artifactSet>
               <relocations>
                 <relocation>
-                  <pattern>opennlp.tools</pattern>
-                  <shadedPattern>io.clusterjar.search.shaded.opennlp</shadedPattern>
+                  <pattern>org.tartarus.snowball</pattern>
+                  <shadedPattern>io.clusterjar.search.shaded.snowball</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.apache.commons.codec</pattern>
@@ -125,10 +121,9 @@
               </relocations>
               <filters>
                 <filter>
-                  <artifact>org.apache.opennlp:*</artifact>
+                  <artifact>org.apache.lucene:*</artifact>
                   <includes>
-                    <include>opennlp/tools/stemmer/Stemmer.class</include>
-                    <include>opennlp/tools/stemmer/snowball/*.class</include>
+                    <include>org/tartarus/snowball/**</include>
                   </includes>
                 </filter>
                 <filter>

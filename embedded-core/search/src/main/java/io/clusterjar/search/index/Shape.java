@@ -55,12 +55,14 @@ public final class Shape {
             throw Geometry.invalid("a shape is limited to " + MAX_POINTS + " points");
         }
         String[] rings = inParentheses(wkt.substring(open)).split("(?<=\\))\\s*+,", -1);
-        return new Shape(Geometry.polygon(Arrays.stream(rings).map(Shape::parseRing).toList(), isFlat));
+        return new Shape(
+                Geometry.polygon(Arrays.stream(rings).map(Shape::parseRing).toList(), isFlat));
     }
 
     private static List<Coordinate> parseRing(String text) {
-        List<Coordinate> points =
-                Arrays.stream(inParentheses(text).split(",", -1)).map(Shape::parsePoint).toList();
+        List<Coordinate> points = Arrays.stream(inParentheses(text).split(",", -1))
+                .map(Shape::parsePoint)
+                .toList();
         if (points.size() < 4 || !points.get(0).equals(points.get(points.size() - 1))) {
             throw Geometry.invalid("a ring needs at least three corners, and must end with its first point");
         }

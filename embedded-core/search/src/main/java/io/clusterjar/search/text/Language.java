@@ -1,14 +1,15 @@
 package io.clusterjar.search.text;
 
-import io.clusterjar.engine.command.CommandError;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The languages that have a stemmer. */
+/** The languages of Redis. All but Chinese and Yiddish have a stemmer here. */
 public enum Language {
     ARABIC,
+    ARMENIAN,
+    BASQUE,
     CATALAN,
+    CHINESE,
     DANISH,
     DUTCH,
     ENGLISH,
@@ -16,36 +17,30 @@ public enum Language {
     FRENCH,
     GERMAN,
     GREEK,
+    HINDI,
     HUNGARIAN,
     INDONESIAN,
     IRISH,
     ITALIAN,
+    LITHUANIAN,
+    NEPALI,
     NORWEGIAN,
     PORTUGUESE,
     ROMANIAN,
     RUSSIAN,
+    SERBIAN,
     SPANISH,
     SWEDISH,
-    TURKISH;
+    TAMIL,
+    TURKISH,
+    YIDDISH;
 
-    /** Redis also accepts these. */
-    private static final Set<String> UNSUPPORTED =
-            Set.of("armenian", "basque", "chinese", "hindi", "lithuanian", "nepali", "serbian", "tamil", "yiddish");
-
-    /**
-     * Returns the language with a name in any case, or null if Redis has none of that name.
-     *
-     * @throws CommandError if Redis has the language, but this module does not
-     */
+    /** Returns the language with a name in any case, or null if Redis has none of that name. */
     public static @Nullable Language of(String name) {
         for (Language language : values()) {
             if (language.name().equalsIgnoreCase(name)) {
                 return language;
             }
-        }
-        String lower = Terms.lowerCase(name);
-        if (UNSUPPORTED.contains(lower)) {
-            throw new CommandError("LANGUAGE " + lower + " is not supported by clusterjar");
         }
         return null;
     }

@@ -8,7 +8,7 @@ public final class Phonetics {
 
     /** Returns the primary Double Metaphone code of a word, or an empty string if it has none. */
     public static String encode(String word) {
-        String decoded = word.length() > Terms.MAX_ANALYZED_BYTES ? null : Terms.decode(word);
+        String decoded = Terms.decode(word);
         String code = decoded == null ? null : new DoubleMetaphone().doubleMetaphone(decoded);
         return code == null ? "" : code;
     }

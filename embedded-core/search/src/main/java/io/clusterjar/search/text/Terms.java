@@ -11,9 +11,6 @@ public final class Terms {
     public static final String PHONETIC_PREFIX = "<";
     public static final String SYNONYM_PREFIX = "~";
 
-    /** A longer word is indexed as it is, without a stem or a phonetic code. */
-    static final int MAX_ANALYZED_BYTES = 256;
-
     private Terms() {}
 
     /** Converts UTF-8 to lower case, one code point at a time. In any other encoding, only ASCII letters change. */

@@ -46,7 +46,8 @@ class ShapeTest {
         String points = "0 0,".repeat(Shape.MAX_POINTS - 1) + "0 0";
         Shape largest = Shape.parse("POLYGON((" + points + "))", true);
 
-        assertThatThrownBy(() -> Shape.parse("POLYGON((0 0," + points + "))", true)).hasMessageContaining("limited to");
+        assertThatThrownBy(() -> Shape.parse("POLYGON((0 0," + points + "))", true))
+                .hasMessageContaining("limited to");
         assertThatThrownBy(() -> largest.is(Relation.WITHIN, largest, Timeouts.budget(500)))
                 .hasMessage(Timeouts.ERROR);
     }

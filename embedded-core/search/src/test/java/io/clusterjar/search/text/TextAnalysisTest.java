@@ -12,19 +12,47 @@ class TextAnalysisTest {
     private final Stemmers stemmers = new Stemmers();
 
     @ParameterizedTest
-    @CsvSource({"ENGLISH, running, run", "GERMAN, häuser, haus", "FRENCH, chevaux, cheval", "RUSSIAN, книги, книг"})
+    @CsvSource({
+        "ENGLISH, running, run",
+        "GERMAN, häuser, haus",
+        "FRENCH, chevaux, cheval",
+        "RUSSIAN, книги, книг",
+        "HINDI, लड़कों, लड़क",
+        "LITHUANIAN, knygos, knyg",
+        "SERBIAN, knjigama, knjig",
+        "CHINESE, running, running"
+    })
     void shouldStemWordsOfEachLanguage(Language language, String word, String stem) {
         assertThat(stemmers.stem(language, Bytes.toByteString(word))).isEqualTo(Bytes.toByteString(stem));
     }
 
+    @ParameterizedTest
+    @CsvSource({"GERMAN, mueller, muell", "ROMANIAN, şcoli, şcol"})
+    void shouldKeepStemsOfRedisWhenLaterSnowballChangedThem(Language language, String word, String stem) {
+        assertThat(stemmers.stem(language, Bytes.toByteString(word))).isEqualTo(Bytes.toByteString(stem));
+    }
+
     @Test
-    void shouldNotAnalyzeWordWhenTooLong() {
-        String longest = "b".repeat(Terms.MAX_ANALYZED_BYTES - "walking".length()) + "walking";
+    void shouldSplitAtChangeOfScriptWhenDocumentIsChinese() {
+        String text = Bytes.toByteString("Java很快，the 𠀀云。x");
+
+        assertThat(Tokenizer.tokenize(text, Language.CHINESE, StopWords.DEFAULT))
+                .containsExactly(
+                        new Token("java", 0, 4),
+                        new Token(Bytes.toByteString("很快"), 4, 10),
+                        new Token(Bytes.toByteString("𠀀云"), 17, 24),
+                        new Token("x", 27, 28));
+        assertThat(Tokenizer.tokenize(text, Language.ENGLISH, StopWords.DEFAULT))
+                .hasSize(2);
+    }
+
+    @Test
+    void shouldNotStemWordWhenTooLong() {
+        String longest = "b".repeat(Stemmers.MAX_WORD_BYTES - "walking".length()) + "walking";
 
         assertThat(stemmers.stem(Language.ENGLISH, longest)).endsWith("walk");
-        assertThat(Phonetics.encode(longest)).isNotEmpty();
         assertThat(stemmers.stem(Language.ENGLISH, "b" + longest)).endsWith("walking");
-        assertThat(Phonetics.encode("b" + longest)).isEmpty();
+        assertThat(Phonetics.encode("b" + longest)).isEqualTo("PPPP");
     }
 
     @Test
@@ -42,10 +70,12 @@ class TextAnalysisTest {
     @Test
     void shouldAnalyzeAnyBytesInEveryLanguage() {
         Random random = new Random(1);
-        String alphabet = Bytes.toByteString("aeinsYy \\-\t\n\0éßıİωσяال😀");
+        String alphabet = Bytes.toByteString("aeinsYy \\-\t\n\0éßıİωσяال😀云，");
         for (int round = 0; round < 500; round++) {
             int from = random.nextInt(alphabet.length());
             String text = alphabet.substring(from) + alphabet.substring(random.nextInt(from + 1), from);
+            assertThat(Tokenizer.tokenize(text, Language.CHINESE, StopWords.NONE))
+                    .allMatch(token -> token.start() < token.end() && token.end() <= text.length());
             int end = -1;
             for (Token token : Tokenizer.tokenize(text, StopWords.NONE)) {
                 assertThat(token.start()).isGreaterThan(end);
