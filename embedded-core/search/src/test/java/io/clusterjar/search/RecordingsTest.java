@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
@@ -28,5 +29,17 @@ class RecordingsTest {
     @TestFactory
     List<DynamicTest> shouldReplyAsRecorded() {
         return Replay.tests(redis.port(), Path.of("src/test/resources/recordings"));
+    }
+
+    /** A payload of {@code DUMP} carries the RDB version of the recorded server. */
+    @Test
+    void shouldDumpAsRecordedWhenTheServerIsRedis88() {
+        try (EmbeddedRedis recorded = EmbeddedRedis.builder()
+                .version(ServerVersion.REDIS_8_8)
+                .modules(RedisModule.SEARCH)
+                .config("enable-debug-command", "yes")
+                .start()) {
+            Replay.assertMatches(recorded.port(), Path.of("src/test/resources/recordings/dump/suggestions.txt"));
+        }
     }
 }

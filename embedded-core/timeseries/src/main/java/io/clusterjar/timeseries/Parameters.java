@@ -16,25 +16,33 @@ final class Parameters {
     /** Redis cuts a module's configuration error off at this length. */
     private static final int REDIS_ERROR_CHARS = 255;
 
-    private static final ModuleParameter POLICY =
-            ModuleParameter.text("ts-duplicate-policy", "block", Parameters::normalizePolicy);
-    private static final ModuleParameter COMPACTION =
-            ModuleParameter.text("ts-compaction-policy", "", DefaultRule::normalize);
-    private static final ModuleParameter ENCODING =
-            ModuleParameter.text("ts-encoding", "compressed", Parameters::normalizeEncoding);
+    private static final ModuleParameter POLICY = ModuleParameter.text(
+                    "ts-duplicate-policy", "block", Parameters::normalizePolicy)
+            .argument("DUPLICATE_POLICY");
+    private static final ModuleParameter COMPACTION = ModuleParameter.text(
+                    "ts-compaction-policy", "", DefaultRule::normalize)
+            .argument("COMPACTION_POLICY");
+    private static final ModuleParameter ENCODING = ModuleParameter.text(
+                    "ts-encoding", "compressed", Parameters::normalizeEncoding)
+            .argument("ENCODING", "CHUNK_TYPE");
     private static final ModuleParameter RETENTION =
-            ModuleParameter.number("ts-retention-policy", 0, 0, Long.MAX_VALUE);
-    private static final ModuleParameter CHUNK_SIZE =
-            ModuleParameter.text("ts-chunk-size-bytes", "4096", Parameters::normalizeChunkSize);
-    private static final ModuleParameter IGNORED_GAP =
-            ModuleParameter.number("ts-ignore-max-time-diff", 0, 0, Long.MAX_VALUE);
-    private static final ModuleParameter IGNORED_CHANGE =
-            ModuleParameter.text("ts-ignore-max-val-diff", "0.000000", Parameters::normalizeChange);
+            ModuleParameter.number("ts-retention-policy", 0, 0, Long.MAX_VALUE).argument("RETENTION_POLICY");
+    private static final ModuleParameter CHUNK_SIZE = ModuleParameter.text(
+                    "ts-chunk-size-bytes", "4096", Parameters::normalizeChunkSize)
+            .argument("CHUNK_SIZE_BYTES");
+    private static final ModuleParameter IGNORED_GAP = ModuleParameter.number(
+                    "ts-ignore-max-time-diff", 0, 0, Long.MAX_VALUE)
+            .argument("IGNORE_MAX_TIME_DIFF");
+    private static final ModuleParameter IGNORED_CHANGE = ModuleParameter.text(
+                    "ts-ignore-max-val-diff", "0.000000", Parameters::normalizeChange)
+            .argument("IGNORE_MAX_VAL_DIFF");
 
     static final List<ModuleParameter> ALL = List.of(
             POLICY,
             COMPACTION,
-            ModuleParameter.number("ts-num-threads", 3, 1, 16).fixed(),
+            ModuleParameter.number("ts-num-threads", 3, 1, 16)
+                    .argument("NUM_THREADS")
+                    .ignored("queries run on the node's thread"),
             ENCODING,
             RETENTION,
             CHUNK_SIZE,

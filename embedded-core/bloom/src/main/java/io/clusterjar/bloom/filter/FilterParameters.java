@@ -19,15 +19,18 @@ public final class FilterParameters {
     /** A higher error rate is accepted and reduced to this one. */
     static final double MAX_ERROR_RATE = 0.25;
 
-    static final ModuleParameter BF_ERROR_RATE =
-            ModuleParameter.text("bf-error-rate", "0.01", FilterParameters::normalizeErrorRate);
-    static final ModuleParameter BF_INITIAL_SIZE = integer("bf-initial-size", 100, CAPACITIES);
+    static final ModuleParameter BF_ERROR_RATE = ModuleParameter.text(
+                    "bf-error-rate", "0.01", FilterParameters::normalizeErrorRate)
+            .argument("ERROR_RATE");
+    static final ModuleParameter BF_INITIAL_SIZE =
+            integer("bf-initial-size", 100, CAPACITIES).argument("INITIAL_SIZE");
     static final ModuleParameter BF_EXPANSION = integer("bf-expansion-factor", 2, EXPANSIONS);
     static final ModuleParameter CF_INITIAL_SIZE = integer("cf-initial-size", 1024, new Range(4, CAPACITIES.max()));
     static final ModuleParameter CF_BUCKET_SIZE = integer("cf-bucket-size", 2, BUCKET_SIZES);
     static final ModuleParameter CF_MAX_ITERATIONS = integer("cf-max-iterations", 20, ITERATIONS);
     static final ModuleParameter CF_EXPANSION = integer("cf-expansion-factor", 1, EXPANSIONS);
-    static final ModuleParameter CF_MAX_EXPANSIONS = integer("cf-max-expansions", 32, SUB_FILTERS);
+    static final ModuleParameter CF_MAX_EXPANSIONS =
+            integer("cf-max-expansions", 32, SUB_FILTERS).argument("CF_MAX_EXPANSIONS");
 
     private FilterParameters() {}
 

@@ -73,7 +73,9 @@ public final class ConfigRewriter {
         if (config.hasModules()) {
             for (ModuleParameter parameter : config.modules().parameters()) {
                 String value = config.modules().text(parameter);
-                if (all || !value.equals(parameter.defaultValue())) {
+                if (all
+                        || !value.equals(parameter.defaultValue())
+                        || config.modules().isSetByArgument(parameter)) {
                     lines.add(parameter.name() + " " + quote(value));
                 }
             }

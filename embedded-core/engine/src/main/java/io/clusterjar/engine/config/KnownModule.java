@@ -45,7 +45,7 @@ public enum KnownModule {
             "VectorSetModule",
             "",
             "vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim",
-            "",
+            "vectorset-",
             "",
             "vectorset");
 
@@ -153,15 +153,24 @@ public enum KnownModule {
 
     /** Returns the module of a {@code loadmodule} path, such as {@code /usr/lib/redis/modules/rejson.so}. */
     public static @Nullable KnownModule ofFile(String path) {
-        String name = lower(path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1));
-        int dot = name.indexOf('.');
-        String base = name.substring(name.startsWith("lib") ? "lib".length() : 0, dot < 0 ? name.length() : dot);
+        String base = baseName(path);
         for (KnownModule module : values()) {
             if (words(module.files).contains(base)) {
                 return module;
             }
         }
         return null;
+    }
+
+    /** Returns true for the other modules of Redis Stack, which its stock configuration loads. */
+    static boolean isCompanion(String path) {
+        return words("rediscompat redisgears redisgraph").contains(baseName(path));
+    }
+
+    private static String baseName(String path) {
+        String name = lower(path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1));
+        int dot = name.indexOf('.');
+        return name.substring(name.startsWith("lib") ? "lib".length() : 0, dot < 0 ? name.length() : dot);
     }
 
     public static @Nullable KnownModule ofCommand(String command) {

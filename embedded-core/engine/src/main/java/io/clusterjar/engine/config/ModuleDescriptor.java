@@ -1,5 +1,6 @@
 package io.clusterjar.engine.config;
 
+import io.clusterjar.engine.profile.ServerProfile;
 import java.util.List;
 
 /** The part of a module that the configuration knows: its identity and its parameters. */
@@ -12,6 +13,11 @@ public interface ModuleDescriptor {
 
     /** Returns the version in {@code MODULE LIST}, such as 80800. */
     int version();
+
+    /** Returns the version on a node with this profile. */
+    default int version(ServerProfile profile) {
+        return version();
+    }
 
     /** Returns the same objects on each call. */
     default List<ModuleParameter> parameters() {

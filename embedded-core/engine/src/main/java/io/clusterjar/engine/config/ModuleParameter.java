@@ -1,8 +1,12 @@
 package io.clusterjar.engine.config;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The definition of a module's parameter. It is immutable; {@link ModuleSettings} holds the values. */
 public final class ModuleParameter {
@@ -13,6 +17,13 @@ public final class ModuleParameter {
         TEXT
     }
 
+    private enum Trait {
+        IMMUTABLE,
+        FIXED,
+        RECENT,
+        UNLIMITED_BY_ARGUMENT
+    }
+
     private final String name;
     private final Kind kind;
     private final String defaultValue;
@@ -20,8 +31,9 @@ public final class ModuleParameter {
     private final long max;
     private final List<String> choices;
     private final UnaryOperator<String> normalizer;
-    private final boolean immutable;
-    private final boolean fixed;
+    private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    private final List<String> arguments;
+    private final @Nullable String ignoreReason;
 
     private ModuleParameter(String name, Kind kind, String defaultValue, long min, long max, List<String> choices) {
         this(name, kind, defaultValue, min, max, choices, UnaryOperator.identity());
@@ -42,11 +54,11 @@ public final class ModuleParameter {
         this.max = max;
         this.choices = choices;
         this.normalizer = normalizer;
-        immutable = false;
-        fixed = false;
+        arguments = List.of();
+        ignoreReason = null;
     }
 
-    private ModuleParameter(ModuleParameter other, boolean immutable, boolean fixed) {
+    private ModuleParameter(ModuleParameter other, List<String> arguments, @Nullable String ignoreReason) {
         name = other.name;
         kind = other.kind;
         defaultValue = other.defaultValue;
@@ -54,8 +66,9 @@ public final class ModuleParameter {
         max = other.max;
         choices = other.choices;
         normalizer = other.normalizer;
-        this.immutable = immutable;
-        this.fixed = fixed;
+        traits.addAll(other.traits);
+        this.arguments = arguments;
+        this.ignoreReason = ignoreReason;
     }
 
     public static ModuleParameter number(String name, long defaultValue, long min, long max) {
@@ -86,12 +99,39 @@ public final class ModuleParameter {
 
     /** Returns a copy that {@code CONFIG SET} cannot change. */
     public ModuleParameter immutable() {
-        return new ModuleParameter(this, true, fixed);
+        return with(Trait.IMMUTABLE);
     }
 
     /** Returns a copy that accepts only its default value, because its effect is not implemented. */
     public ModuleParameter fixed() {
-        return new ModuleParameter(this, immutable, true);
+        return with(Trait.FIXED);
+    }
+
+    /** Returns a copy that is validated and stored, but is one of the {@link ServerConfig#ignoredParameters()}. */
+    public ModuleParameter ignored(String reason) {
+        return new ModuleParameter(this, arguments, reason);
+    }
+
+    /** Returns a copy that every version accepts, but that a pattern matches before Redis 8.8 only once it is set. */
+    public ModuleParameter recent() {
+        return with(Trait.RECENT);
+    }
+
+    /** Returns a copy that these upper-case arguments of {@code loadmodule} also set, as they did before Redis 8. */
+    public ModuleParameter argument(String... names) {
+        return new ModuleParameter(
+                this, Stream.concat(arguments.stream(), Stream.of(names)).toList(), ignoreReason);
+    }
+
+    /** Returns a copy whose {@link #argument} selects the maximum with -1. */
+    public ModuleParameter unlimitedByArgument() {
+        return with(Trait.UNLIMITED_BY_ARGUMENT);
+    }
+
+    private ModuleParameter with(Trait trait) {
+        ModuleParameter copy = new ModuleParameter(this, arguments, ignoreReason);
+        copy.traits.add(trait);
+        return copy;
     }
 
     public String name() {
@@ -103,12 +143,37 @@ public final class ModuleParameter {
     }
 
     public boolean isImmutable() {
-        return immutable;
+        return traits.contains(Trait.IMMUTABLE);
     }
 
     /** Returns true if only the default value is accepted. */
     public boolean isFixed() {
-        return fixed;
+        return traits.contains(Trait.FIXED);
+    }
+
+    public boolean isRecent() {
+        return traits.contains(Trait.RECENT);
+    }
+
+    /** Returns the reason why the parameter has no effect, or null if it has one. */
+    @Nullable
+    String ignoreReason() {
+        return ignoreReason;
+    }
+
+    boolean isFlag() {
+        return kind == Kind.FLAG;
+    }
+
+    boolean hasArgument(String upperCaseName) {
+        return arguments.contains(upperCaseName);
+    }
+
+    /** Works like {@link #normalize}, for the value of an {@link #argument}. */
+    String normalizeArgument(String value) {
+        return traits.contains(Trait.UNLIMITED_BY_ARGUMENT) && value.equals("-1")
+                ? Long.toString(max)
+                : normalize(value);
     }
 
     /** Returns the value as {@code CONFIG GET} shows it, or throws {@link InvalidConfigException}. */
@@ -121,7 +186,7 @@ public final class ModuleParameter {
                         choose(value, "argument(s) must be one of the following: " + String.join(", ", choices));
                     case TEXT -> normalizer.apply(value);
                 };
-        if (fixed && !normal.equals(defaultValue)) {
+        if (isFixed() && !normal.equals(defaultValue)) {
             throw new InvalidConfigException("only the default value '" + defaultValue + "' is supported");
         }
         return normal;

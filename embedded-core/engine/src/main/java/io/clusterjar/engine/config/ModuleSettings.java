@@ -1,15 +1,20 @@
 package io.clusterjar.engine.config;
 
+import io.clusterjar.engine.profile.ConfigFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Glob;
 import io.clusterjar.engine.util.Spelling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +28,13 @@ public final class ModuleSettings {
     /** The values that were set, by lower-case name. Once resolved, it holds no default values. */
     private final Map<String, String> values = new TreeMap<>();
 
+    /** The arguments of {@code loadmodule}, by ID. */
+    private final Map<String, List<String>> words = new TreeMap<>();
+    /** The entries of {@link #words} that have been applied, which needs a resolved module. */
+    private final Map<String, ModuleArguments> arguments = new TreeMap<>();
+    /** The paths of the skipped modules. */
+    private final Set<String> companions = new LinkedHashSet<>();
+
     private List<ModuleDescriptor> resolved = List.of();
 
     ModuleSettings() {}
@@ -30,6 +42,9 @@ public final class ModuleSettings {
     ModuleSettings(ModuleSettings other) {
         paths.putAll(other.paths);
         values.putAll(other.values);
+        words.putAll(other.words);
+        arguments.putAll(other.arguments);
+        companions.addAll(other.companions);
         resolved = other.resolved;
     }
 
@@ -42,21 +57,26 @@ public final class ModuleSettings {
 
     /**
      * Applies a {@code loadmodule} directive. The file name selects the module; the file itself is never opened.
-     * A configuration that loads all four files is that of Redis 8, so it also gets the built-in vector sets.
+     * A configuration that loads all four files is that of Redis 8, so it also gets the built-in vector sets. Redis
+     * Stack's other modules are {@linkplain #skipped() skipped}. A parameter that is set by name overrides an argument.
      *
-     * @throws IllegalArgumentException if the module is unknown, or there are arguments
+     * @throws IllegalArgumentException if the module is unknown, or it is resolved and an argument is invalid
      */
-    public void load(String path, List<String> arguments) {
+    public void load(String path, List<String> given) {
+        if (KnownModule.isCompanion(path)) {
+            companions.add(path);
+            return;
+        }
         KnownModule module = KnownModule.ofFile(path);
         if (module == null) {
             throw new IllegalArgumentException(
                     "loadmodule " + path + " is not supported: native modules cannot be loaded");
         }
-        if (!arguments.isEmpty()) {
-            throw new IllegalArgumentException("loadmodule " + path + ": the argument " + arguments.get(0)
-                    + " is not supported; set the module's " + module.parameterPatterns() + " parameters instead");
-        }
         paths.put(module.id(), path);
+        if (!given.isEmpty() && !given.equals(words.put(module.id(), List.copyOf(given)))) {
+            arguments.remove(module.id());
+            resolved.forEach(descriptor -> applyArguments(descriptor, this));
+        }
         if (Stream.of(KnownModule.values())
                 .filter(KnownModule::hasFile)
                 .noneMatch(known -> paths.getOrDefault(known.id(), "").isEmpty())) {
@@ -95,12 +115,58 @@ public final class ModuleSettings {
     public void resolve(List<? extends ModuleDescriptor> modules) {
         ModuleSettings checked = new ModuleSettings();
         checked.resolved = List.copyOf(modules);
+        checked.resolved.forEach(module -> applyArguments(module, checked));
         values.forEach(checked::set);
         resolved = checked.resolved;
         restore(checked);
     }
 
+    private void applyArguments(ModuleDescriptor module, ModuleSettings target) {
+        List<String> given = words.get(module.id());
+        KnownModule known = KnownModule.ofId(module.id());
+        if (given != null && known != null && !arguments.containsKey(module.id())) {
+            ModuleArguments parsed = new ModuleArguments(known, path(module), given, module.parameters());
+            parsed.values().forEach(target::store);
+            arguments.put(module.id(), parsed);
+        }
+    }
+
+    /** Returns the arguments that {@code MODULE LIST} shows. */
+    public List<String> arguments(ModuleDescriptor module) {
+        ModuleArguments parsed = arguments.get(module.id());
+        return parsed == null ? List.of() : parsed.applied();
+    }
+
+    /** Returns a description and the reason for each module and each module argument that is not applied. */
+    public Map<String, String> skipped() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        companions.forEach(path -> reasons.put("loadmodule " + path, "clusterjar has no such module"));
+        arguments.values().forEach(parsed -> reasons.putAll(parsed.skipped()));
+        return reasons;
+    }
+
     // ---- parameters
+
+    /** Returns {@link #skipped()}, and the reason for each parameter that was changed but has no effect. */
+    Map<String, String> ignored() {
+        Map<String, String> reasons = skipped();
+        for (ModuleParameter parameter : parameters()) {
+            String reason = parameter.ignoreReason();
+            if (reason != null && !isDefault(parameter)) {
+                reasons.put(parameter.name(), reason);
+            }
+        }
+        return reasons;
+    }
+
+    public boolean isDefault(ModuleParameter parameter) {
+        return text(parameter).equals(parameter.defaultValue());
+    }
+
+    /** Returns true if an argument of {@code loadmodule} sets the parameter at each start. */
+    boolean isSetByArgument(ModuleParameter parameter) {
+        return arguments.values().stream().anyMatch(parsed -> parsed.values().containsKey(parameter));
+    }
 
     public String text(ModuleParameter parameter) {
         return values.getOrDefault(parameter.name(), parameter.defaultValue());
@@ -174,13 +240,21 @@ public final class ModuleSettings {
     }
 
     /** Passes the parameters that match a pattern of {@code CONFIG GET} to the consumer, each once. */
-    void get(List<String> patterns, BiConsumer<String, String> consumer) {
+    void get(List<String> patterns, ServerProfile profile, BiConsumer<String, String> consumer) {
         for (ModuleParameter parameter : parameters()) {
             byte[] name = Bytes.latin1(parameter.name());
-            if (patterns.stream().anyMatch(pattern -> Glob.matches(Bytes.latin1(pattern), name, true))) {
+            Predicate<String> matches = isListed(parameter, profile)
+                    ? pattern -> Glob.matches(Bytes.latin1(pattern), name, true)
+                    : parameter.name()::equalsIgnoreCase;
+            if (patterns.stream().anyMatch(matches)) {
                 consumer.accept(parameter.name(), text(parameter));
             }
         }
+    }
+
+    /** Returns true if a listing of all parameters includes this one. */
+    public boolean isListed(ModuleParameter parameter, ServerProfile profile) {
+        return !parameter.isRecent() || profile.has(ConfigFeature.RECENT_MODULE_PARAMETERS) || !isDefault(parameter);
     }
 
     /** Takes the parameter values of {@code other}, or the defaults if it is null. The modules stay loaded. */

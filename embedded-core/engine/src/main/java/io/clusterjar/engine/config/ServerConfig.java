@@ -400,7 +400,7 @@ public final class ServerConfig {
      */
     public void get(List<String> patterns, BiConsumer<String, String> consumer) {
         if (modules != null) {
-            modules.get(patterns, consumer);
+            modules.get(patterns, profile(), consumer);
         }
         List<String> emitted = new ArrayList<>();
         for (String pattern : patterns) {
@@ -730,7 +730,7 @@ public final class ServerConfig {
 
     /**
      * Returns the name and reason for each parameter that differs from its Redis default but has no effect, in
-     * declaration order.
+     * declaration order. Those of modules follow, with the {@linkplain ModuleSettings#skipped() skipped} directives.
      */
     public Map<String, String> ignoredParameters() {
         Map<String, String> reasons = new LinkedHashMap<>();
@@ -740,6 +740,9 @@ public final class ServerConfig {
             if (reason != null && !text(key).equals(parameters.defaultText(key))) {
                 reasons.put(key.configName(), reason);
             }
+        }
+        if (modules != null) {
+            reasons.putAll(modules.ignored());
         }
         return reasons;
     }

@@ -8,6 +8,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.AdminFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Bytes;
+import java.util.List;
 
 /** The name, version and modules that a node reports. Valkey reports Redis under {@code extended-redis-compatibility}. */
 public final class ServerIdentity {
@@ -44,21 +45,26 @@ public final class ServerIdentity {
         int loaded = config.hasModules() ? config.modules().resolved().size() : 0;
         reply.array(loaded + (lua ? 1 : 0));
         if (lua) {
-            writeModule(reply, "lua", 1, "lua");
+            writeModule(reply, "lua", 1, "lua", List.of());
         }
         for (int i = 0; i < loaded; i++) {
             ModuleDescriptor module = config.modules().resolved().get(i);
-            writeModule(reply, module.name(), module.version(), config.modules().path(module));
+            writeModule(
+                    reply,
+                    module.name(),
+                    module.version(config.profile()),
+                    config.modules().path(module),
+                    config.modules().arguments(module));
         }
         return reply.done();
     }
 
-    private static void writeModule(Reply reply, String name, int version, String path) {
+    private static void writeModule(Reply reply, String name, int version, String path, List<String> arguments) {
         reply.map(4);
         reply.field("name", name);
         reply.field("ver", version);
         reply.field("path", Bytes.toByteString(path));
         reply.bulk("args");
-        reply.array(0);
+        reply.texts(arguments.stream().map(Bytes::toByteString).toList());
     }
 }

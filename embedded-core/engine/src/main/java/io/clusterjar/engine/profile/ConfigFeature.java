@@ -10,7 +10,9 @@ public enum ConfigFeature implements Feature {
     /** Any unknown directive counts as a module's parameter, not only one with a dot in its name. */
     UNPREFIXED_MODULE_PARAMETERS(REDIS_8_8),
     /** The vector set module is built in, so ACL rules can name its commands without {@code loadmodule}. */
-    BUILT_IN_VECTOR_SETS(REDIS_8_8);
+    BUILT_IN_VECTOR_SETS(REDIS_8_8),
+    /** A pattern also matches the parameters that the modules have gained since Redis 8.0. */
+    RECENT_MODULE_PARAMETERS(REDIS_8_8);
 
     private final int profiles;
 

@@ -40,12 +40,6 @@ class ModuleSettingsTest {
                 .isThrownBy(() -> config.set("loadmodule", "/x/custom.so"))
                 .withMessageContainingAll("/x/custom.so", "native modules cannot be loaded");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> config.set("loadmodule", "redisbloom.so ERROR_RATE 0.1"))
-                .withMessageContaining("bf-* and cf-* parameters");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> config.set("loadmodule", "redisearch.so MAXSEARCHRESULTS 10"))
-                .withMessageContaining("argument MAXSEARCHRESULTS is not supported");
-        assertThatIllegalArgumentException()
                 .isThrownBy(() -> config.set("search-timeout", "1"))
                 .withMessageContaining("Search module, which is not loaded");
         assertThat(config.hasModules()).isFalse();

@@ -13,6 +13,7 @@ import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.text.Terms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code FT.CONFIG}: the {@code search-*} parameters under their older names. */
@@ -20,15 +21,22 @@ final class LegacyConfig {
     /** @param constant the value of an option that has no parameter, and so cannot change */
     private record Option(String name, @Nullable Parameter parameter, String constant) {}
 
+    /** The options that Search 8.0 lists here, although {@code CONFIG GET} does not. */
+    private static final List<Parameter> COORDINATOR = List.of(
+            Parameter.CONN_PER_SHARD,
+            Parameter.CURSOR_REPLY_THRESHOLD,
+            Parameter.SEARCH_THREADS,
+            Parameter.TOPOLOGY_VALIDATION_TIMEOUT);
+
     private static final List<Option> OPTIONS = options();
 
     private LegacyConfig() {}
 
     private static List<Option> options() {
         List<Option> options = new ArrayList<>();
-        for (Parameter parameter : Parameter.values()) {
-            options.add(new Option(parameter.name(), parameter, ""));
-        }
+        Stream.of(Parameter.values())
+                .filter(parameter -> !COORDINATOR.contains(parameter))
+                .forEach(parameter -> options.add(new Option(parameter.name(), parameter, "")));
         options.addAll(List.of(
                 new Option("MAXEXPANSIONS", Parameter.MAXPREFIXEXPANSIONS, ""),
                 new Option("WORKER_THREADS", Parameter.WORKERS, ""),
@@ -40,11 +48,8 @@ final class LegacyConfig {
                 new Option("UPGRADE_INDEX", null, "Upgrade config for upgrading"),
                 // The options of Redis' cluster coordinator, without its second TIMEOUT: Jedis rejects duplicates.
                 new Option("PARTITIONS", null, "AUTO"),
-                new Option("OSS_GLOBAL_PASSWORD", null, "Password: *******"),
-                new Option("CONN_PER_SHARD", null, "0"),
-                new Option("CURSOR_REPLY_THRESHOLD", null, "1"),
-                new Option("SEARCH_THREADS", null, "20"),
-                new Option("TOPOLOGY_VALIDATION_TIMEOUT", null, "30000")));
+                new Option("OSS_GLOBAL_PASSWORD", null, "Password: *******")));
+        COORDINATOR.forEach(parameter -> options.add(new Option(parameter.name(), parameter, "")));
         return List.copyOf(options);
     }
 
@@ -63,7 +68,7 @@ final class LegacyConfig {
 
     private static CallOutcome get(Call call) {
         Option named = find(call.args().text(2));
-        List<Option> options = call.args().is(2, "*") ? OPTIONS : named == null ? List.of() : List.of(named);
+        List<Option> options = call.args().is(2, "*") ? listed(call) : named == null ? List.of() : List.of(named);
         Reply reply = call.reply();
         boolean isMap = reply.out().version() == 3;
         if (isMap) {
@@ -84,6 +89,14 @@ final class LegacyConfig {
             }
         }
         return reply.done();
+    }
+
+    private static List<Option> listed(Call call) {
+        return OPTIONS.stream()
+                .filter(option -> option.parameter() == null
+                        || COORDINATOR.contains(option.parameter())
+                        || call.config().modules().isListed(option.parameter().definition(), call.profile()))
+                .toList();
     }
 
     private static String valueOf(Option option, ModuleSettings settings) {
@@ -131,10 +144,15 @@ final class LegacyConfig {
         byte[] bytes = Bytes.latin1(text);
         if (parameter.definition().isFixed()) {
             return "Only the default value of " + parameter.name() + " is supported by clusterjar";
-        } else if (parameter == Parameter.ON_TIMEOUT) {
-            return "Invalid ON_TIMEOUT value";
+        } else if (parameter == Parameter.ON_TIMEOUT || parameter == Parameter.ON_OOM) {
+            return "Invalid " + parameter.name() + " value";
+        } else if (parameter == Parameter.DEFAULT_SCORER) {
+            return "Invalid default scorer value";
         } else if (!Numbers.isLong(bytes, 0, bytes.length)) {
             return Arguments.NOT_CONVERTIBLE;
+        } else if ((parameter == Parameter.WORKERS || parameter == Parameter.MIN_OPERATION_WORKERS)
+                && !text.startsWith("-")) {
+            return "Number of worker threads cannot exceed " + Parameter.MAX_WORKERS;
         }
         return parameter == Parameter.DEFAULT_DIALECT
                 ? "Default dialect version cannot be higher than 4"

@@ -36,8 +36,8 @@ class AdminCommandsTest {
         "FT.CREATE i ON JSON SCHEMA $.a TEXT, needs the JSON module",
         "FT.CREATE i LANGUAGE chinese SCHEMA a TEXT, LANGUAGE chinese is not supported",
         "FT.ADD i d 1 FIELDS a b, FT.ADD is not supported",
-        "FT.CONFIG SET WORKERS 2, Only the default value of WORKERS",
-        "CONFIG SET search-workers 2, only the default value"
+        "FT.CONFIG SET _NUMERIC_COMPRESS true, Only the default value of _NUMERIC_COMPRESS",
+        "CONFIG SET search-_numeric-compress yes, only the default value"
     })
     void shouldRefuseByNameWhenNotImplemented(String command, String error) {
         assertThatThrownBy(() -> run(command)).hasMessageContaining(error);
