@@ -84,7 +84,6 @@
     <jctools.version>4.0.7</jctools.version>
     <jspecify.version>1.0.1</jspecify.version>
     <commons-codec.version>1.22.1</commons-codec.version>
-    <opennlp.version>2.5.12</opennlp.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 

@@ -94,7 +94,7 @@
               <artifactSet>
                 <!-- clusterjar-search contains the classes that it needs. -->
                 <excludes>
-                  <exclude>org.apache.opennlp:*</exclude>
+                  <exclude>org.apache.lucene:*</exclude>
                   <exclude>commons-codec:*</exclude>
                 </excludes>
               </artifactSet>

@@ -87,7 +87,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <!-- clusterjar-search contains the classes that it needs. -->
-              <excludeArtifactIds>opennlp-tools,commons-codec</excludeArtifactIds>
+              <excludeArtifactIds>lucene-analysis-common,lucene-core,commons-codec</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
               <silent>true</silent>

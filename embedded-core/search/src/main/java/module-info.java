@@ -1,10 +1,9 @@
 /** The {@code FT.*} commands of Redis 8, as a service of the engine. This module has no public API. */
-@SuppressWarnings("requires-automatic") // OpenNLP declares its module name in its manifest.
 module io.clusterjar.search {
     requires io.clusterjar.engine;
     requires io.clusterjar.json;
     requires static org.apache.commons.codec; // The jar contains a relocated copy.
-    requires static org.apache.opennlp.tools; // The jar contains a relocated copy.
+    requires static org.apache.lucene.analysis.common; // The jar contains a relocated copy.
     requires static org.jspecify;
 
     opens io.clusterjar.search to

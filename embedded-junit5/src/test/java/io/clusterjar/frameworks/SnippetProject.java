@@ -30,7 +30,7 @@ final class SnippetProject {
     static final int TIMEOUT_MINUTES = 10;
 
     private static final Pattern CLUSTERJAR_AND_DEPENDENCIES =
-            Pattern.compile("(clusterjar|agrona|jctools|jspecify|opennlp|commons-codec)-.*(?<!-tests)\\.jar");
+            Pattern.compile("(clusterjar|agrona|jctools|jspecify|lucene|commons-codec)-.*(?<!-tests)\\.jar");
 
     private final String name;
     private final List<String> options;
