@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one reducer for one group. Numeric reducers skip values that are absent or no numbers. */
-sealed interface Accumulator {
+interface Accumulator {
     void add(Row row);
 
     Datum result();

@@ -5,11 +5,14 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Numbers;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
+import io.clusterjar.search.index.SearchVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -29,6 +32,7 @@ public final class AggregateCommands implements CommandGroup {
     public AggregateCommands(Indexes indexes, Timers timers) {
         this.indexes = indexes;
         this.cursors = new Cursors(timers);
+        indexes.onDropped(cursors::removeAll);
     }
 
     @Override
@@ -41,7 +45,7 @@ public final class AggregateCommands implements CommandGroup {
         return switch ((Command) definition) {
             case FT_AGGREGATE -> {
                 AggregateRequest request = parse(call);
-                yield finish(call, request, List.of(shard(call, request, key -> true)));
+                yield finish(call, request, List.of(shardUntilTimeout(call, request, key -> true)));
             }
             case FT_CURSOR -> cursor(call);
         };
@@ -55,14 +59,53 @@ public final class AggregateCommands implements CommandGroup {
 
     /** Matches and loads this node's documents whose keys pass the filter. */
     public ShardRows shard(Call call, AggregateRequest request, Predicate<byte[]> keyFilter) {
-        return new ShardStep(call, request, indexes.requireForQuery(call, request.indexName())).run(keyFilter);
+        return shardStep(call, request).run(keyFilter, false);
+    }
+
+    /**
+     * Works like {@link #shard}, but returns the rows before a timeout with a warning if the configuration allows that.
+     * {@link #finish} and {@link #evaluate} turn the warning into an error if their reply cannot carry it.
+     */
+    public ShardRows shardUntilTimeout(Call call, AggregateRequest request, Predicate<byte[]> keyFilter) {
+        return shardStep(call, request).run(keyFilter, returnsOnTimeout());
+    }
+
+    private ShardStep shardStep(Call call, AggregateRequest request) {
+        return new ShardStep(call, request, indexes.requireForQuery(call, request.indexName()));
     }
 
     /** Runs the whole pipeline over the rows of all shards, without a cursor and without replying. */
     public Batch evaluate(Call call, AggregateRequest request, List<ShardRows> shards) {
-        Work work = new Work(call, request.options().budget());
-        Pipeline pipeline = new Pipeline(request, shards, work);
-        return new Batch(pipeline, indexes.config().maxAggregateResults(), work, indexes.config());
+        return evaluate(call, request, shards, hasWarnings(call));
+    }
+
+    /** Runs the whole pipeline for a reply that may have a place for warnings in RESP2 too. */
+    public Batch evaluate(Call call, AggregateRequest request, List<ShardRows> shards, boolean hasWarnings) {
+        Work work = finalWork(call, request, shards);
+        Pipeline pipeline = pipeline(request, shards, work);
+        long maxRows = indexes.config().maxAggregateResults();
+        return new Batch(pipeline, maxRows, work, indexes.config(), hasWarnings && returnsOnTimeout());
+    }
+
+    private Pipeline pipeline(AggregateRequest request, List<ShardRows> shards, Work work) {
+        return new Pipeline(request, shards, work, indexes.config().version());
+    }
+
+    /** The rows that a shard has loaded before a timeout get a new budget, or none of them would reach the reply. */
+    private Work finalWork(Call call, AggregateRequest request, List<ShardRows> shards) {
+        StepBudget steps = shards.stream().anyMatch(ShardRows::hasTimedOut)
+                ? indexes.config().budget(request.options().timeoutMs())
+                : request.options().budget();
+        return new Work(call, steps);
+    }
+
+    private boolean returnsOnTimeout() {
+        return indexes.config().version() != SearchVersion.V8_0
+                && !indexes.config().failsOnTimeout();
+    }
+
+    private static boolean hasWarnings(Call call) {
+        return call.reply().out().version() != 2;
     }
 
     /** Runs the pipeline over the rows of all shards, and replies with its result or the first part of it. */
@@ -71,11 +114,29 @@ public final class AggregateCommands implements CommandGroup {
             evaluate(call, request, shards).write(call.reply());
             return call.reply().done();
         }
-        Work work = new Work(call, request.options().budget());
-        Pipeline pipeline = new Pipeline(request, shards, work);
+        Work work = finalWork(call, request, shards);
+        Pipeline pipeline = pipeline(request, shards, work);
         Index index = indexes.requireForQuery(call, request.indexName());
         long id = cursors.newId(index, indexes.config().indexCursorLimit(), call.random());
         return read(call, new Cursor(id, index, request, pipeline, work));
+    }
+
+    /** Opens a cursor over each source without reading it, and returns their IDs. A failure leaves none open. */
+    public List<Long> openCursors(Call call, AggregateRequest request, List<ShardRows> sources) {
+        Index index = indexes.requireForQuery(call, request.indexName());
+        List<Long> ids = new ArrayList<>();
+        try {
+            for (ShardRows source : sources) {
+                Work work = new Work(call, request.options().budget());
+                long id = cursors.newId(index, indexes.config().indexCursorLimit(), call.random());
+                cursors.park(new Cursor(id, index, request, pipeline(request, List.of(source), work), work));
+                ids.add(id);
+            }
+        } catch (CommandError failure) {
+            ids.forEach(id -> cursors.take(index, id));
+            throw failure;
+        }
+        return ids;
     }
 
     /** Returns the number of open cursors of an index. */
@@ -100,7 +161,7 @@ public final class AggregateCommands implements CommandGroup {
                     ? call.reply().error("Cursor does not exist")
                     : call.reply().ok();
         } else if (args.is(1, "gc")) {
-            return call.reply().integer(cursors.removeThoseOfDroppedIndexes());
+            return call.reply().integer(0); // Timers and drops have already deleted every stale cursor.
         }
         throw new CommandError("Unknown subcommand");
     }
@@ -131,7 +192,11 @@ public final class AggregateCommands implements CommandGroup {
 
     /** Replies with the next rows. The cursor stays open only if the read succeeds and more rows may follow. */
     private CallOutcome read(Call call, Cursor cursor) {
-        Batch batch = new Batch(cursor.pipeline, cursor.rowsPerRead, cursor.work, indexes.config());
+        boolean warnsOfTimeout = hasWarnings(call) && returnsOnTimeout();
+        if (warnsOfTimeout) {
+            cursor.work.allowOvertime(indexes.config().budget(cursor.timeoutMs));
+        }
+        Batch batch = new Batch(cursor.pipeline, cursor.rowsPerRead, cursor.work, indexes.config(), warnsOfTimeout);
         call.reply().array(2);
         batch.write(call.reply());
         if (batch.isLast()) {

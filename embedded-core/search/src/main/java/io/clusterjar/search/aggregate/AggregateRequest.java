@@ -41,7 +41,7 @@ public final class AggregateRequest {
         options = new QueryOptions(config);
         cursorIdleMs = config.cursorMaxIdleMs();
         Arguments rest = new Arguments(args.texts(queryIndex + 1));
-        StepParser stepParser = new StepParser(rest, config.maxAggregateResults());
+        StepParser stepParser = new StepParser(rest, config);
         while (rest.hasNext()) {
             int position = args.count() - rest.rest().size();
             if (!stepParser.read() && !readOption(rest, config)) {

@@ -5,7 +5,10 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.expression.ExpressionException;
 import io.clusterjar.search.index.SearchConfig;
+import io.clusterjar.search.index.SearchVersion;
+import io.clusterjar.search.index.Timeouts;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +17,7 @@ public final class Batch {
     private final List<List<Map.Entry<String, Datum>>> rows = new ArrayList<>();
     private final List<String> warnings;
     private final List<Map.Entry<String, Long>> stageCounts;
+    private final SearchVersion version;
     private long countAtFirstRow;
     private final long countAtEnd;
     private boolean isLast;
@@ -22,13 +26,22 @@ public final class Batch {
      * Pulls rows from a pipeline. After the first row, a failed expression ends the result with a warning. So does a
      * timeout, unless the configuration makes it an error.
      *
+     * @param warnsOfTimeout true if every timeout is a warning, also one before the first row or on a shard
      * @throws CommandError for any other failure
      */
-    Batch(Pipeline pipeline, long maxRows, Work work, SearchConfig config) {
+    Batch(Pipeline pipeline, long maxRows, Work work, SearchConfig config, boolean warnsOfTimeout) {
+        version = config.version();
         warnings = new ArrayList<>(pipeline.warnings());
+        if (warnings.contains(Timeouts.ERROR) && !warnsOfTimeout) {
+            throw new CommandError(Timeouts.ERROR);
+        }
         pipeline.resetCount();
         try {
             while (!isLast && rows.size() < maxRows) {
+                if (work.hasTimedOut() && !rows.isEmpty()) {
+                    warn(Timeouts.ERROR);
+                    break;
+                }
                 pull(pipeline);
             }
         } catch (ExpressionException failure) {
@@ -37,7 +50,8 @@ public final class Batch {
             }
             endWithWarning(failure.text());
         } catch (CommandError failure) {
-            if (rows.isEmpty() || !work.hasTimedOut() || config.failsOnTimeout()) {
+            boolean keepsRows = warnsOfTimeout || (!rows.isEmpty() && !config.failsOnTimeout());
+            if (!work.isAborted() || !keepsRows) {
                 throw failure;
             }
             endWithWarning(failure.text());
@@ -47,8 +61,14 @@ public final class Batch {
     }
 
     private void endWithWarning(String text) {
-        warnings.add(text.replace('\r', ' ').replace('\n', ' '));
+        warn(text.replace('\r', ' ').replace('\n', ' '));
         isLast = true;
+    }
+
+    private void warn(String text) {
+        if (!warnings.contains(text)) {
+            warnings.add(text);
+        }
     }
 
     private void pull(Pipeline pipeline) {
@@ -92,7 +112,7 @@ public final class Batch {
     public void write(Reply reply) {
         if (reply.out().version() == 2) {
             reply.array(1L + rows.size());
-            reply.integer(countAtFirstRow);
+            reply.integer(version == SearchVersion.V8_0 ? countAtFirstRow : countAtEnd);
             rows.forEach(row -> writeFields(reply, row));
             return;
         }
@@ -117,7 +137,7 @@ public final class Batch {
         warnings.forEach(reply::status);
     }
 
-    private static void writeFields(Reply reply, List<Map.Entry<String, Datum>> row) {
+    private static void writeFields(Reply reply, Collection<Map.Entry<String, Datum>> row) {
         reply.map(row.size());
         for (Map.Entry<String, Datum> field : row) {
             reply.bulk(field.getKey());
@@ -131,6 +151,8 @@ public final class Batch {
         } else if (value instanceof Datum.Items list) {
             reply.array(list.values().size());
             list.values().forEach(element -> writeValue(reply, element));
+        } else if (value instanceof Datum.Fields fields) {
+            writeFields(reply, fields.values().entrySet());
         } else {
             reply.bulk(value.text());
         }

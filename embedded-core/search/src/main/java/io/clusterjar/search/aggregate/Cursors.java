@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The idle cursors of one node. A timer of the node deletes each that is not read in time. */
+/** The idle cursors of one node. Each is deleted with its index, or by a timer if it is not read in time. */
 final class Cursors {
     private final Timers timers;
     private final Map<Long, Cursor> idle = new LinkedHashMap<>();
@@ -20,7 +20,6 @@ final class Cursors {
 
     /** Returns an unused ID for a cursor of the index, or throws {@link CommandError} if it has too many. */
     long newId(Index index, long limit, RandomSource random) {
-        removeThoseOfDroppedIndexes();
         if (count(index) >= limit) {
             throw new CommandError("INDEX_CURSOR_LIMIT of " + limit + " has been reached for an index");
         }
@@ -32,8 +31,9 @@ final class Cursors {
     }
 
     void park(Cursor cursor) {
-        cursor.expiry = timers.after(cursor.maxIdleMs, () -> idle.remove(cursor.id));
-        idle.put(cursor.id, cursor);
+        long id = cursor.id; // A cancelled timer can stay queued, and must not keep the rows reachable.
+        cursor.expiry = timers.after(cursor.maxIdleMs, () -> idle.remove(id));
+        idle.put(id, cursor);
     }
 
     /** Removes and returns a cursor of the index, or returns null if it has none with that ID. */
@@ -53,13 +53,11 @@ final class Cursors {
                 .count();
     }
 
-    /** Returns the number of cursors that were removed. */
-    int removeThoseOfDroppedIndexes() {
-        List<Cursor> orphans = idle.values().stream()
-                .filter(cursor -> cursor.index.isDropped())
-                .toList();
-        orphans.forEach(this::remove);
-        return orphans.size();
+    void removeAll(Index index) {
+        idle.values().stream()
+                .filter(cursor -> cursor.index.equals(index))
+                .toList()
+                .forEach(this::remove);
     }
 
     void clear() {

@@ -1,7 +1,7 @@
 package io.clusterjar.search.aggregate;
 
 import io.clusterjar.search.expression.Datum;
-import io.clusterjar.search.expression.DatumOrder;
+import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.vector.Smallest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,29 +42,33 @@ final class Pipeline {
         }
     }
 
-    private record Numbered(Row row, long number) {}
-
     private final Work work;
+    private final boolean countsAll;
+    private final boolean filterLowersCount;
     private final Map<String, Integer> columnPositions = new LinkedHashMap<>();
     private final List<String> warnings;
     private final List<CountedStage> stages = new ArrayList<>();
     private final Stage last;
     private long count;
 
-    Pipeline(AggregateRequest request, List<ShardRows> shards, Work work) {
+    Pipeline(AggregateRequest request, List<ShardRows> shards, Work work, SearchVersion version) {
         this.work = work;
+        countsAll = request.countsAll();
+        filterLowersCount = countsAll || version != SearchVersion.V8_0;
         shards.forEach(shard -> shard.columns().forEach(this::addColumn));
         warnings = shards.stream()
                 .flatMap(shard -> shard.warnings().stream())
                 .distinct()
                 .toList();
-        Stage stage = source(shards, request.countsAll());
-        for (Step step : request.steps()) {
-            Stage appended = append(stage, step);
-            if (!appended.equals(stage)) {
-                CountedStage counted = new CountedStage(nameOf(step), appended);
+        Stage stage = source(shards);
+        for (int position = 0; position < request.steps().size(); position++) {
+            Step step = request.steps().get(position);
+            if (!(step instanceof Step.Load || step instanceof Step.LoadAll)) {
+                CountedStage counted = new CountedStage(nameOf(step), append(stage, step));
                 stages.add(counted);
                 stage = counted;
+            } else if (!stages.isEmpty()) {
+                stage = reveal(stage, Plan.pendingPrefix(position));
             }
         }
         last = stage;
@@ -83,7 +87,10 @@ final class Pipeline {
         return fields;
     }
 
-    /** Returns the documents read since the last reset, or the number of groups once GROUPBY has formed them. */
+    /**
+     * Returns the documents read since the last reset, or the number of groups once GROUPBY has formed them. With
+     * WITHCOUNT, and always in Search 8.8, the rows that a FILTER has rejected are subtracted.
+     */
     long count() {
         return count;
     }
@@ -114,7 +121,7 @@ final class Pipeline {
         columnPositions.putIfAbsent(name, columnPositions.size());
     }
 
-    private Stage source(List<ShardRows> shards, boolean countsAll) {
+    private Stage source(List<ShardRows> shards) {
         List<ShardRows.Document> merged = new ArrayList<>();
         shards.forEach(shard -> merged.addAll(shard.rows()));
         long nearest = shards.stream().mapToLong(ShardRows::nearest).max().orElse(-1);
@@ -141,16 +148,33 @@ final class Pipeline {
         if (step instanceof Step.Apply apply) {
             return () -> apply(input.next(), apply);
         } else if (step instanceof Step.Filter filter) {
-            return () -> nextAccepted(input, filter);
+            Stage accepted = () -> nextAccepted(input, filter);
+            return countsAll ? deferred(() -> drain(accepted)) : accepted;
         } else if (step instanceof Step.Group group) {
             return deferred(() -> group(input, group));
-        } else if (step instanceof Step.Arrange arrange) {
-            if (arrange.count() == 0) {
-                return deferred(() -> drain(input).subList(0, 0));
-            }
-            return new Page(arrange.sorted() ? deferred(() -> sort(input, arrange)) : input, arrange);
         }
-        return input; // The shards have done every LOAD.
+        Step.Arrange arrange = (Step.Arrange) step;
+        if (arrange.count() == 0) {
+            return deferred(() -> drain(input).subList(0, 0));
+        }
+        return new Page(arrange.sorted() ? deferred(() -> sort(input, arrange)) : input, arrange);
+    }
+
+    /** Returns the stage of a LOAD. The shards have read its values; they replace the sortable forms only now. */
+    private Stage reveal(Stage input, String prefix) {
+        return () -> {
+            Row row = input.next();
+            if (row != null) {
+                work.spend(row.fields().size());
+                for (String name : List.copyOf(row.fields().keySet())) {
+                    if (name.startsWith(prefix)) {
+                        row.fields().put(name.substring(prefix.length()), row.propertyOrNull(name));
+                        row.fields().remove(name);
+                    }
+                }
+            }
+            return row;
+        };
     }
 
     private @Nullable Row apply(@Nullable Row row, Step.Apply step) {
@@ -167,6 +191,8 @@ final class Pipeline {
             work.operate();
             if (step.expression().evaluate(row, work::spend).isTrue()) {
                 return row;
+            } else if (filterLowersCount && count > 0) { // An earlier read of a cursor may have counted the row.
+                count--;
             }
         }
         return null;
@@ -182,31 +208,17 @@ final class Pipeline {
         return groups;
     }
 
+    /** Ties keep their order, reversed if the last key descends. */
     private List<Row> sort(Stage input, Step.Arrange step) {
-        Smallest<Numbered> first = new Smallest<>(step.offset() + step.count(), (a, b) -> compare(a, b, step.keys()));
+        List<Step.SortKey> keys = step.keys();
+        boolean reversesTies = !keys.isEmpty() && keys.get(keys.size() - 1).descending();
+        Smallest<RowOrder.Numbered> first =
+                new Smallest<>(step.offset() + step.count(), new RowOrder(keys, reversesTies, work));
         long number = 0;
         for (Row row = input.next(); row != null; row = input.next()) {
-            first.offer(new Numbered(row, number++));
+            first.offer(new RowOrder.Numbered(row, number++));
         }
-        return first.sorted().stream().map(Numbered::row).toList();
-    }
-
-    /** Absent values sort last in both directions. Ties keep their order, reversed if the last key descends. */
-    private int compare(Numbered left, Numbered right, List<Step.SortKey> keys) {
-        int direction = 1;
-        for (Step.SortKey key : keys) {
-            direction = key.descending() ? -1 : 1;
-            Datum a = left.row().property(key.property());
-            Datum b = right.row().property(key.property());
-            work.read(a == null ? Datum.NULL : a);
-            int order = a == null || b == null
-                    ? Boolean.compare(a == null, b == null)
-                    : direction * DatumOrder.compare(a, b);
-            if (order != 0) {
-                return order;
-            }
-        }
-        return direction * Long.compare(left.number(), right.number());
+        return first.sorted().stream().map(RowOrder.Numbered::row).toList();
     }
 
     private static List<Row> drain(Stage input) {

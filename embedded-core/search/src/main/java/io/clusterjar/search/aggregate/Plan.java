@@ -17,7 +17,8 @@ import java.util.Set;
  * a reply shows the columns.
  *
  * <p>Before the first GROUPBY, every step can use sortable fields. GROUPBY and SORTBY also load other fields of the
- * schema. After it, only the columns of the groups exist.
+ * schema. After it, only the columns of the groups exist. {@code LOAD *} makes the fields of a hash visible to
+ * expressions, but not those of a JSON value, which it loads as the single column {@code $}.
  */
 final class Plan {
     static final String SCORE = "__score";
@@ -26,6 +27,10 @@ final class Plan {
     private final Set<String> columns = new LinkedHashSet<>();
     private final Map<String, String> loads = new LinkedHashMap<>();
     private final List<Field> sortables = new ArrayList<>();
+
+    /** The columns that hold the sortable form of a field at the current step. */
+    private final Set<String> fromIndex = new LinkedHashSet<>();
+
     private boolean loadsAll;
     private boolean readsTerms;
     private boolean grouped;
@@ -37,7 +42,14 @@ final class Plan {
         if (request.addsScores()) {
             columns.add(SCORE);
         }
-        request.steps().forEach(this::resolve);
+        for (int position = 0; position < request.steps().size(); position++) {
+            resolve(request.steps().get(position), position);
+        }
+    }
+
+    /** Returns the prefix of the names under which a row carries values until it reaches the LOAD at a position. */
+    static String pendingPrefix(int position) {
+        return "\0load" + position + ":";
     }
 
     /** Returns the columns of the last step, without those that only {@code LOAD *} finds. */
@@ -45,7 +57,7 @@ final class Plan {
         return columns;
     }
 
-    /** Returns the fields or paths to read from the key, by column. */
+    /** Returns the fields or paths to read from the key, by column or {@link #pendingPrefix pending} name. */
     Map<String, String> loads() {
         return loads;
     }
@@ -67,19 +79,25 @@ final class Plan {
         return readsTerms;
     }
 
-    private void resolve(Step step) {
+    private void resolve(Step step, int position) {
         if (step instanceof Step.Load load) {
             requireDocuments();
             for (Step.Source source : load.sources()) {
+                String prefix = fromIndex.remove(source.name()) ? pendingPrefix(position) : "";
+                loads.putIfAbsent(prefix + source.name(), source.path());
                 columns.add(source.name());
-                loads.putIfAbsent(source.name(), source.path());
             }
         } else if (step instanceof Step.LoadAll) {
             requireDocuments();
             loadsAll = true;
+            if (loadsAllFields()) {
+                fromIndex.forEach(name -> loads.put(pendingPrefix(position) + name, name));
+                fromIndex.clear();
+            }
         } else if (step instanceof Step.Apply apply) {
             resolveExpression(apply.expression());
             columns.add(apply.name());
+            fromIndex.remove(apply.name());
         } else if (step instanceof Step.Filter filter) {
             resolveExpression(filter.expression());
         } else if (step instanceof Step.Group group) {
@@ -91,6 +109,10 @@ final class Plan {
         }
     }
 
+    private boolean loadsAllFields() {
+        return loadsAll && !schema.onJson();
+    }
+
     private void requireDocuments() {
         if (grouped) {
             throw new CommandError("LOAD cannot be applied after projectors or reducers");
@@ -100,7 +122,7 @@ final class Plan {
     private void resolveExpression(Expression expression) {
         readsTerms |= expression.readsMatchedTerms();
         for (String property : expression.properties()) {
-            require(property, loadsAll, "Property `" + property + "` not loaded nor in pipeline");
+            require(property, loadsAllFields(), "Property `" + property + "` not loaded nor in pipeline");
         }
     }
 
@@ -132,8 +154,9 @@ final class Plan {
             return;
         }
         Field field = grouped ? null : schema.field(property);
-        if (field != null && field.has(FieldOption.SORTABLE) && !loadsAll) {
+        if (field != null && field.has(FieldOption.SORTABLE) && !loadsAllFields()) {
             sortables.add(field);
+            fromIndex.add(property);
         } else if (field != null && mayLoad) {
             loads.put(property, property);
         } else {

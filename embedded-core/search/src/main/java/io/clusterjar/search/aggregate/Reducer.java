@@ -1,6 +1,8 @@
 package io.clusterjar.search.aggregate;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.index.SearchConfig;
+import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.schema.Arguments;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +20,7 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
     static final int MAX_SAMPLE_SIZE = 1000;
 
     /** Parses the arguments after the keyword REDUCE. */
-    static Reducer parse(Arguments args) {
+    static Reducer parse(Arguments args, SearchConfig config) {
         String function = args.next("REDUCE");
         List<String> arguments = args.nextList(function);
         String name = args.accept("AS") ? args.next("AS") : defaultName(function, arguments);
@@ -42,8 +44,19 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
             case "QUANTILE" -> quantile(name, input(kind, rest), rest);
             case "FIRST_VALUE" -> firstValue(name, input(kind, rest), rest);
             case "RANDOM_SAMPLE" -> sample(name, input(kind, rest), rest);
-            default -> throw new CommandError("No such reducer: " + function);
+            case "COLLECT" -> {
+                if (config.version() == SearchVersion.V8_0) {
+                    throw unknown(function);
+                }
+                CollectClause clause = new CollectClause(rest, config);
+                yield new Reducer(name, clause.inputs(), work -> new CollectedRows(clause, work));
+            }
+            default -> throw unknown(function);
         };
+    }
+
+    private static CommandError unknown(String function) {
+        return new CommandError("No such reducer: " + function);
     }
 
     private static String defaultName(String function, List<String> arguments) {

@@ -1,6 +1,7 @@
 package io.clusterjar.search.aggregate;
 
 import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.index.Timeouts;
 import java.util.List;
 import java.util.Map;
 
@@ -10,7 +11,7 @@ import java.util.Map;
  * @param columns the names that the last step of the pipeline has, in the order of the reply
  * @param nearest the K of a KNN query, or -1
  * @param rows the matching documents, in the order of their numbers
- * @param warnings the warnings of the query
+ * @param warnings the warnings of the query; {@link Timeouts#ERROR} means that rows are missing
  */
 public record ShardRows(List<String> columns, long nearest, List<Document> rows, List<String> warnings) {
     /**
@@ -21,4 +22,8 @@ public record ShardRows(List<String> columns, long nearest, List<Document> rows,
      * @param distance the distance in a KNN query, or 0
      */
     public record Document(Map<String, Datum> fields, List<String> terms, double distance) {}
+
+    boolean hasTimedOut() {
+        return warnings.contains(Timeouts.ERROR);
+    }
 }

@@ -1,10 +1,12 @@
 package io.clusterjar.search.aggregate;
 
 import io.clusterjar.engine.command.Call;
+import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.Timeouts;
 import io.clusterjar.search.query.Match;
 import io.clusterjar.search.query.Query;
 import io.clusterjar.search.query.VectorClause;
@@ -40,10 +42,26 @@ final class ShardStep {
         work = new Work(call, request.options().budget());
     }
 
-    ShardRows run(Predicate<byte[]> keyFilter) {
-        VectorClause knn = query.knn();
+    /** Returns the rows. With {@code keepsPartialRows}, a timeout ends them with a warning instead of an error. */
+    ShardRows run(Predicate<byte[]> keyFilter, boolean keepsPartialRows) {
         Set<String> columns = new LinkedHashSet<>(plan.columns());
         List<ShardRows.Document> rows = new ArrayList<>();
+        Set<String> warnings = new LinkedHashSet<>();
+        try {
+            addRows(keyFilter, columns, rows);
+        } catch (CommandError failure) {
+            if (!keepsPartialRows || !work.isAborted()) {
+                throw failure;
+            }
+            warnings.add(Timeouts.ERROR);
+        }
+        warnings.addAll(query.warnings());
+        VectorClause knn = query.knn();
+        return new ShardRows(List.copyOf(columns), knn == null ? -1 : knn.k(), rows, List.copyOf(warnings));
+    }
+
+    private void addRows(Predicate<byte[]> keyFilter, Set<String> columns, List<ShardRows.Document> rows) {
+        VectorClause knn = query.knn();
         Predicate<Document> isVisible = document -> keyFilter.test(Bytes.latin1(document.key()));
         List<Match> matches = query.run(new VectorQueries(index), request.addsScores(), isVisible, call::hasMemoryFor);
         long needed = knn == null && !request.countsAll() ? rowsToRead() : Long.MAX_VALUE;
@@ -56,7 +74,6 @@ final class ShardStep {
             double distance = knn == null ? 0 : match.distances().getOrDefault(knn.distanceName(), 0.0);
             rows.add(new ShardRows.Document(fields, terms, distance));
         }
-        return new ShardRows(List.copyOf(columns), knn == null ? -1 : knn.k(), rows, query.warnings());
     }
 
     /** Returns how many rows the pipeline reads at most. Only a LIMIT before any filter, sort or group bounds that. */
@@ -81,12 +98,12 @@ final class ShardStep {
         if (request.addsScores()) {
             put(fields, Plan.SCORE, Datum.of(match.score()));
         }
+        for (Field field : plan.sortables()) {
+            put(fields, field.name(), loader.sortable(document, field));
+        }
         plan.loads().forEach((name, path) -> put(fields, name, load(match, path)));
         if (plan.loadsAll()) {
             loader.loadAll(document).forEach((name, value) -> put(fields, name, value));
-        }
-        for (Field field : plan.sortables()) {
-            put(fields, field.name(), loader.sortable(document, field));
         }
         return fields;
     }

@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.search.aggregate.Step.Arrange;
 import io.clusterjar.search.aggregate.Step.SortKey;
 import io.clusterjar.search.expression.Expression;
+import io.clusterjar.search.index.SearchConfig;
 import io.clusterjar.search.schema.Arguments;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,22 +14,24 @@ final class StepParser {
     /** The most steps of a request. Each adds frames to the stack. */
     static final int MAX_STEPS = 256;
 
-    /** The most keys of one GROUPBY or SORTBY, and the most reducers of one GROUPBY. */
+    /** The most keys of one GROUPBY or SORTBY, and the most reducers of one GROUPBY or fields of one COLLECT. */
     static final int MAX_KEYS = 256;
 
     /** What SORTBY keeps without MAX or LIMIT. */
     private static final Arrange TEN_ROWS = new Arrange(false, List.of(), 0, 10);
 
     private final Arguments args;
+    private final SearchConfig config;
     private final long maxResults;
     private final List<Step> steps = new ArrayList<>();
 
     /** The position of the SORTBY or LIMIT since the last GROUPBY, or -1. */
     private int arrangeIndex = -1;
 
-    StepParser(Arguments args, long maxResults) {
+    StepParser(Arguments args, SearchConfig config) {
         this.args = args;
-        this.maxResults = maxResults;
+        this.config = config;
+        this.maxResults = config.maxAggregateResults();
     }
 
     List<Step> steps() {
@@ -85,7 +88,7 @@ final class StepParser {
         }
         List<Reducer> reducers = new ArrayList<>();
         while (args.accept("REDUCE")) {
-            reducers.add(Reducer.parse(args));
+            reducers.add(Reducer.parse(args, config));
             checkCount(reducers.size(), MAX_KEYS, "reducers in GROUPBY");
         }
         return new Step.Group(keys, reducers);
@@ -95,6 +98,13 @@ final class StepParser {
         if (before.sorted()) {
             throw new CommandError("Multiple SORTBY steps are not allowed. Sort multiple fields in a single step");
         }
+        List<SortKey> keys = sortKeys(args);
+        long max = args.accept("MAX") ? Math.min(args.nextLong("MAX", 0, Long.MAX_VALUE), maxResults) : 0;
+        return new Arrange(true, keys, before.offset(), max == 0 ? before.count() : max);
+    }
+
+    /** Reads the counted list after the keyword SORTBY. */
+    static List<SortKey> sortKeys(Arguments args) {
         List<SortKey> keys = new ArrayList<>();
         for (String word : args.nextList("SORTBY")) {
             boolean descending = word.equalsIgnoreCase("DESC");
@@ -107,8 +117,7 @@ final class StepParser {
                 keys.add(new SortKey(keys.remove(keys.size() - 1).property(), descending));
             }
         }
-        long max = args.accept("MAX") ? Math.min(args.nextLong("MAX", 0, Long.MAX_VALUE), maxResults) : 0;
-        return new Arrange(true, keys, before.offset(), max == 0 ? before.count() : max);
+        return keys;
     }
 
     private Arrange limit(Arrange before) {
@@ -148,7 +157,7 @@ final class StepParser {
         }
     }
 
-    private static void checkCount(int count, int limit, String what) {
+    static void checkCount(int count, int limit, String what) {
         if (count > limit) {
             throw new CommandError("Too many " + what + ": the limit is " + limit);
         }

@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.MemoryBudget;
 import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.search.expression.Datum;
+import org.jspecify.annotations.Nullable;
 
 /** Charges an aggregation's steps and memory to the command that runs it. Each read of a cursor has new budgets. */
 final class Work {
@@ -19,6 +20,7 @@ final class Work {
 
     private final RandomSource random;
     private StepBudget steps;
+    private @Nullable StepBudget overtime;
     private MemoryBudget memory;
 
     Work(Call call, StepBudget steps) {
@@ -29,11 +31,22 @@ final class Work {
 
     void renew(Call call, StepBudget newSteps) {
         steps = newSteps;
+        overtime = null;
         memory = MemoryBudget.forReply(call, null);
+    }
+
+    /** Lets the work continue past the timeout on a second budget, so that it can stop between two rows. */
+    void allowOvertime(StepBudget extraSteps) {
+        overtime = extraSteps;
     }
 
     boolean hasTimedOut() {
         return steps.isExhausted();
+    }
+
+    /** Returns true if the timeout has thrown an error, which abandons the current row. */
+    boolean isAborted() {
+        return (overtime == null ? steps : overtime).isExhausted();
     }
 
     RandomSource random() {
@@ -41,21 +54,26 @@ final class Work {
     }
 
     void spend(long units) {
-        steps.spend(units);
+        steps.count(units);
+        if (overtime == null) {
+            steps.check();
+        } else if (steps.isExhausted()) {
+            overtime.spend(units);
+        }
     }
 
     /** Charges one operation on one row. */
     void operate() {
-        steps.spend(UNITS_PER_OPERATION);
+        spend(UNITS_PER_OPERATION);
     }
 
     /** Charges one pass over a value. */
     void read(Datum value) {
-        steps.spend(UNITS_PER_OPERATION + value.sizeBytes() / BYTES_PER_UNIT);
+        spend(UNITS_PER_OPERATION + value.sizeBytes() / BYTES_PER_UNIT);
     }
 
     void allocate(long bytes) {
-        steps.spend(UNITS_PER_OPERATION + bytes / BYTES_PER_UNIT);
+        spend(UNITS_PER_OPERATION + bytes / BYTES_PER_UNIT);
         memory.add((int) Math.min(bytes, Integer.MAX_VALUE / 2));
     }
 }

@@ -25,7 +25,7 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
 
     @Override
     public CallOutcome step(Call call, Shards.Step step) {
-        return reply(call, commands.shard(call, commands.parse(call), step::includes));
+        return reply(call, commands.shardUntilTimeout(call, commands.parse(call), step::includes));
     }
 
     static CallOutcome reply(Call call, ShardRows rows) {

@@ -77,6 +77,8 @@ final class StepWriter {
             integer(MATCHES);
             datum(matches.first());
             text(matches.json());
+        } else if (datum instanceof Datum.Fields) {
+            throw new IllegalStateException("Shards do not run COLLECT");
         } else {
             integer(datum == null ? ABSENT : NULL);
         }

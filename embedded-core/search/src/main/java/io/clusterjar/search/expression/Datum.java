@@ -3,7 +3,10 @@ package io.clusterjar.search.expression;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.Numbers;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
@@ -141,6 +144,35 @@ public sealed interface Datum {
             long bytes = 48;
             for (Datum value : values) {
                 bytes += value.sizeBytes();
+            }
+            return bytes;
+        }
+    }
+
+    /** Named values in a fixed order: one entry in the result of COLLECT. */
+    record Fields(Map<String, Datum> values) implements Datum {
+        /** Copies the map. */
+        public Fields {
+            values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+        }
+
+        @Override
+        public String text() {
+            return values.entrySet().stream()
+                    .map(field -> field.getKey() + ":" + field.getValue().text())
+                    .collect(Collectors.joining(",", "{", "}"));
+        }
+
+        @Override
+        public boolean isTrue() {
+            return !values.isEmpty();
+        }
+
+        @Override
+        public long sizeBytes() {
+            long bytes = 160;
+            for (Map.Entry<String, Datum> field : values.entrySet()) {
+                bytes += 48 + field.getKey().length() + field.getValue().sizeBytes();
             }
             return bytes;
         }

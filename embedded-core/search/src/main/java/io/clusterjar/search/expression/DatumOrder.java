@@ -1,8 +1,9 @@
 package io.clusterjar.search.expression;
 
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The total order of values for sorting and grouping: null, then numbers, texts by their bytes, and lists. */
+/** The total order of values for sorting and grouping: null, then numbers, texts by their bytes, lists, maps. */
 public final class DatumOrder {
     private DatumOrder() {}
 
@@ -16,6 +17,8 @@ public final class DatumOrder {
             return x.value().compareTo(y.value());
         } else if (a instanceof Datum.Items x && b instanceof Datum.Items y) {
             return compare(x.values(), y.values());
+        } else if (a instanceof Datum.Fields x && b instanceof Datum.Fields y) {
+            return compare(namesAndValues(x), namesAndValues(y));
         }
         return Integer.compare(rank(a), rank(b));
     }
@@ -31,12 +34,20 @@ public final class DatumOrder {
         return Integer.compare(left.size(), right.size());
     }
 
+    private static List<Datum> namesAndValues(Datum.Fields fields) {
+        return fields.values().entrySet().stream()
+                .flatMap(field -> Stream.of(Datum.of(field.getKey()), field.getValue()))
+                .toList();
+    }
+
     private static int rank(Datum value) {
         if (value instanceof Datum.Null) {
             return 0;
         } else if (value instanceof Datum.Num) {
             return 1;
+        } else if (value instanceof Datum.Text) {
+            return 2;
         }
-        return value instanceof Datum.Text ? 2 : 3;
+        return value instanceof Datum.Items ? 3 : 4;
     }
 }

@@ -18,6 +18,9 @@ final class Lexer {
         END
     }
 
+    /** A number only after a sign. Alone, Redis reads it as an unknown symbol. */
+    static final String INFINITY = "inf";
+
     private final String source;
     private int position;
     private Kind kind = Kind.END;
@@ -75,6 +78,8 @@ final class Lexer {
         int digits = !afterOperand && (first == '-' || first == '+') ? position + 1 : position;
         if (isDigit(at(digits)) || (at(digits) == '.' && isDigit(at(digits + 1)))) {
             return readNumber(digits);
+        } else if (digits > position && source.startsWith(INFINITY, digits)) {
+            return takeNumber(digits + INFINITY.length());
         } else if (first == '\'' || first == '"') {
             return readString(first);
         } else if (first == '@' && (isNamePart(at(position + 1)) || isEscape(position + 1))) {
@@ -109,6 +114,10 @@ final class Lexer {
             int exponent = at(end + 1) == '-' || at(end + 1) == '+' ? end + 2 : end + 1;
             end = isDigit(at(exponent)) ? skipDigits(exponent) : end;
         }
+        return takeNumber(end);
+    }
+
+    private Kind takeNumber(int end) {
         text = source.substring(position, end);
         position = end;
         return Kind.NUMBER;

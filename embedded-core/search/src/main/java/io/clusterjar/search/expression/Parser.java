@@ -61,7 +61,7 @@ final class Parser {
     private Node operand(@Nullable Operator after) {
         String text = lexer.text();
         if (accept(Kind.NUMBER)) {
-            return new Node.Literal(Datum.of(Double.parseDouble(text)));
+            return new Node.Literal(Datum.of(Double.parseDouble(text.replace(Lexer.INFINITY, "Infinity"))));
         } else if (accept(Kind.STRING)) {
             return new Node.Literal(Datum.of(text));
         } else if (accept(Kind.PROPERTY)) {
