@@ -16,8 +16,8 @@ public record IndexSizes(
         long tags,
         long terms,
         long shapes) {
-    private static final int RECORD_BYTES = 72;
-    private static final int DOCUMENT_BYTES = 160;
+    private static final int RECORD_BYTES = 9;
+    private static final int DOCUMENT_BYTES = 112;
     private static final int KEY_BYTES = 96;
     private static final int SORT_VALUE_BYTES = 48;
     private static final int LIST_BYTES = 160;
@@ -38,7 +38,7 @@ public record IndexSizes(
         }
         return new IndexSizes(
                 index.recordCount() * RECORD_BYTES,
-                index.positionCount() * Integer.BYTES,
+                index.positionCount(),
                 vectorBytes,
                 documents * DOCUMENT_BYTES,
                 documents * KEY_BYTES,

@@ -3,12 +3,15 @@ package io.clusterjar.search.index;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.text.Language;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One version of a key in an index. Each write of the key replaces it with a document that has a higher ID. */
 public final class Document {
     private static final double[] NO_NUMBERS = {};
+    private static final Postings<?>[] NO_LISTS = {};
+    private static final TermPostings[] NO_TERMS = {};
 
     private final int id;
     private final float score;
@@ -23,8 +26,11 @@ public final class Document {
     /** The first expiry time of the key or one of its hash fields. */
     final long deadlineMs;
 
-    /** The lists that hold this document, so that its removal needs no search. */
-    private final ArrayList<Postings<?>> lists = new ArrayList<>();
+    // The lists that hold this document, so that its removal needs no search.
+    private final TermPostings[] terms;
+    private int termCount;
+    private Postings<?>[] lists = NO_LISTS;
+    private int listCount;
 
     /** The number of word positions in the document's postings. */
     int positionCount;
@@ -38,26 +44,49 @@ public final class Document {
         language = content.language;
         length = content.text.length();
         maxFrequency = content.text.maxFrequency();
-        sortValues = content.sortValues;
-        numbers = content.numbers;
+        sortValues = content.sortValues();
+        numbers = content.numbers();
+        terms = content.text.terms.isEmpty() ? NO_TERMS : new TermPostings[content.text.terms.size()];
+    }
+
+    /** Adds the posting of a term of this document's content, and the term to the dictionary if it is new. */
+    void addTo(Map<String, TermPostings> dictionary, String term, Posting posting) {
+        TermPostings known = dictionary.get(term);
+        TermPostings list = known == null ? new TermPostings(term) : known;
+        list.add(posting);
+        if (known == null) {
+            dictionary.put(term, list);
+        }
+        terms[termCount++] = list;
+        positionCount += posting.positions().length;
     }
 
     <E> void addTo(Postings<E> list, E entry) {
-        lists.ensureCapacity(lists.size() + 1); // If memory runs out, no list may keep an entry that is not recorded.
+        if (listCount == lists.length) { // If memory runs out, no list may keep an entry that is not recorded.
+            lists = Arrays.copyOf(lists, listCount + listCount / 2 + 2);
+        }
         if (list.add(id, entry)) {
-            lists.add(list);
+            lists[listCount++] = list;
         }
     }
 
     int listCount() {
-        return lists.size();
+        return termCount + listCount;
     }
 
-    void leaveLists() {
-        for (Postings<?> list : lists) {
-            list.remove(id);
+    /** Removes this document from all lists, and the terms that only it has from the dictionary. */
+    void leaveLists(Map<String, TermPostings> dictionary) {
+        for (int i = 0; i < termCount; i++) {
+            terms[i].remove(id);
+            if (terms[i].isEmpty()) {
+                dictionary.remove(terms[i].term());
+            }
         }
-        lists.clear();
+        for (int i = 0; i < listCount; i++) {
+            lists[i].remove(id);
+        }
+        termCount = 0;
+        listCount = 0;
     }
 
     public int id() {

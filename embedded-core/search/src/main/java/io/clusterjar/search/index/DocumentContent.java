@@ -20,16 +20,13 @@ final class DocumentContent {
     static final long MAX_UNITS = 10_000_000;
 
     private static final int BYTES_PER_UNIT = 16;
+    private static final @Nullable Datum[] NO_SORT_VALUES = {};
+    private static final double[] @Nullable [] NO_NUMBERS = {};
 
     final float score;
     final @Nullable String payload;
     final Language language;
     final TextContent text;
-    final @Nullable Datum[] sortValues;
-
-    /** By field number: the indexed numbers, or the longitude and the latitude of each place. */
-    final double[] @Nullable [] numbers;
-
     /** Each adds the values of one field other than text to the index. */
     final List<Consumer<Document>> additions = new ArrayList<>();
 
@@ -37,6 +34,9 @@ final class DocumentContent {
     private final Source source;
     private final StepBudget budget =
             new StepBudget(MAX_UNITS, "A document is limited to " + MAX_UNITS + " units of indexing work");
+
+    private @Nullable Datum[] sortValues = NO_SORT_VALUES;
+    private double[] @Nullable [] numbers = NO_NUMBERS;
 
     DocumentContent(Index index, Source source) {
         this.index = index;
@@ -52,8 +52,31 @@ final class DocumentContent {
         Language ownLanguage = languageName == null ? null : Language.of(languageName.text());
         language = ownLanguage == null ? schema.language() : ownLanguage;
         text = new TextContent(index, language, budget);
-        sortValues = new Datum[schema.fields().size()];
-        numbers = new double[schema.fields().size()][];
+    }
+
+    /** Returns the values of the sortable fields by field number. The array is empty if there are none. */
+    @Nullable
+    Datum[] sortValues() {
+        return sortValues;
+    }
+
+    /** Returns the indexed numbers, or the longitude and the latitude of each place, like {@link #sortValues}. */
+    double[] @Nullable [] numbers() {
+        return numbers;
+    }
+
+    private void setSortValue(Field field, Datum value) {
+        if (sortValues.length == 0) {
+            sortValues = new Datum[index.schema().fields().size()];
+        }
+        sortValues[field.number()] = value;
+    }
+
+    private void setNumbers(Field field, double[] values) {
+        if (numbers.length == 0) {
+            numbers = new double[index.schema().fields().size()][];
+        }
+        numbers[field.number()] = values;
     }
 
     private @Nullable Datum special(@Nullable String identifier) {
@@ -89,10 +112,10 @@ final class DocumentContent {
         budget.spend(values.length);
         index.memory.reserve((long) values.length * IndexMemory.ENTRY_BYTES);
         if (field.has(FieldOption.SORTABLE) && values.length > 0) {
-            sortValues[field.number()] = Datum.of(values[0]);
+            setSortValue(field, Datum.of(values[0]));
         }
         if (!field.has(FieldOption.NOINDEX)) {
-            numbers[field.number()] = values;
+            setNumbers(field, values);
             additions.add(document -> index.data(field).addNumbers(document, values));
         }
         return true;
@@ -119,7 +142,7 @@ final class DocumentContent {
         }
         if (field.has(FieldOption.SORTABLE) && !values.isEmpty()) {
             String first = values.get(0);
-            sortValues[field.number()] = Datum.of(field.has(FieldOption.UNF) ? first : Terms.lowerCase(first));
+            setSortValue(field, Datum.of(field.has(FieldOption.UNF) ? first : Terms.lowerCase(first)));
         }
         if (!field.has(FieldOption.NOINDEX)) {
             analyze(field, values);
@@ -139,9 +162,11 @@ final class DocumentContent {
             }
             case GEO -> {
                 List<Place> places = values.stream().map(Place::parse).toList();
-                numbers[field.number()] = places.stream()
-                        .flatMapToDouble(place -> DoubleStream.of(place.longitude(), place.latitude()))
-                        .toArray();
+                setNumbers(
+                        field,
+                        places.stream()
+                                .flatMapToDouble(place -> DoubleStream.of(place.longitude(), place.latitude()))
+                                .toArray());
                 additions.add(document -> data.addPlaces(document, places));
             }
             case GEOSHAPE -> {

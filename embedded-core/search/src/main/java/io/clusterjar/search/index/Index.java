@@ -28,7 +28,7 @@ public final class Index {
     final IndexMemory memory;
     private final Postings<Document> documents = new Postings<>();
     private final Map<String, Document> documentsByKey = new HashMap<>();
-    private final NavigableMap<String, Postings<Posting>> terms = new TreeMap<>();
+    private final NavigableMap<String, TermPostings> terms = new TreeMap<>();
     private final List<FieldData> fields = new ArrayList<>();
     private final IndexErrors errors = new IndexErrors();
     private final boolean[] usedDialects = new boolean[DIALECTS];
@@ -69,9 +69,7 @@ public final class Index {
             documents.add(document.id(), document);
             content.text.terms.forEach((term, occurrences) -> {
                 memory.reserve(IndexMemory.ENTRY_BYTES);
-                Posting posting = occurrences.toPosting(document, schema);
-                document.addTo(Postings.in(terms, term), posting);
-                document.positionCount += posting.positions().length;
+                document.addTo(terms, term, occurrences.toPosting(document.id(), schema));
             });
             content.additions.forEach(addition -> addition.accept(document));
         } finally {
@@ -86,7 +84,7 @@ public final class Index {
         if (documents.find(document.id()) != null) { // A partial document may lack the entry.
             documents.remove(document.id());
         }
-        document.leaveLists();
+        document.leaveLists(terms);
         for (FieldData field : fields) {
             if (field.vectors != null) {
                 field.vectors.remove(document.id());
@@ -170,14 +168,14 @@ public final class Index {
     }
 
     /** Returns the words of all text fields in byte order, with their stems, phonetic codes and synonym groups. */
-    public NavigableMap<String, Postings<Posting>> terms() {
+    public NavigableMap<String, TermPostings> terms() {
         return Collections.unmodifiableNavigableMap(terms);
     }
 
     /** Returns the postings of a word, or of a stem, phonetic code or synonym group with its prefix. */
-    public Postings<Posting> postings(String term) {
-        Postings<Posting> found = terms.get(term);
-        return found == null ? new Postings<>() : found;
+    public TermPostings postings(String term) {
+        TermPostings found = terms.get(term);
+        return found == null ? new TermPostings(term) : found;
     }
 
     public NavigableMap<String, Postings<Document>> tags(Field field) {

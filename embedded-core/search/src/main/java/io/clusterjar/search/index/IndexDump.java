@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Describes everything that a query can read from an index, as sorted lines that hold no document ID. */
 final class IndexDump {
@@ -22,7 +23,8 @@ final class IndexDump {
         index.terms().forEach((term, postings) -> {
             lines.add("term " + term + " documents=" + postings.size());
             for (Posting posting : postings) {
-                lines.add("term " + term + " " + posting.document().key() + " frequency=" + posting.frequency() + " "
+                Document document = Objects.requireNonNull(index.document(posting.documentId()));
+                lines.add("term " + term + " " + document.key() + " frequency=" + posting.frequency() + " "
                         + posting.fields() + " " + Arrays.toString(posting.positions()));
             }
         });

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * At most one entry per document, in the order of document IDs. IDs only grow, so entries are appended. A removal
  * leaves a gap, and the gaps are closed when they outnumber the entries.
  */
-public final class Postings<E> implements Iterable<E> {
+public final class Postings<E> implements PostingList<E>, Iterable<E> {
     private final @Nullable Map<?, ?> owner;
     private final @Nullable Object key;
     private int[] ids = new int[1];
@@ -32,6 +32,7 @@ public final class Postings<E> implements Iterable<E> {
         return map.computeIfAbsent(key, unused -> new Postings<>(map, key));
     }
 
+    @Override
     public int size() {
         return size;
     }
@@ -40,15 +41,21 @@ public final class Postings<E> implements Iterable<E> {
         return size == 0;
     }
 
-    /** Returns the entry of a document, or null. */
+    @Override
     public @Nullable E find(int id) {
-        int at = Arrays.binarySearch(ids, 0, end, id);
+        int at = search(id);
         return at < 0 ? null : entry(at);
     }
 
-    /** Returns the least ID of an entry that is not below an ID, or {@link Integer#MAX_VALUE}. */
+    /** Works like {@link Arrays#binarySearch}, but first tries the place that the ID has if no IDs are missing. */
+    private int search(int id) {
+        int guess = end == 0 ? -1 : id - ids[0];
+        return guess >= 0 && guess < end && ids[guess] == id ? guess : Arrays.binarySearch(ids, 0, end, id);
+    }
+
+    @Override
     public int nextId(int id) {
-        int found = Arrays.binarySearch(ids, 0, end, id);
+        int found = search(id);
         for (int at = found < 0 ? -found - 1 : found; at < end; at++) {
             if (entries[at] != null) {
                 return ids[at];
@@ -73,7 +80,7 @@ public final class Postings<E> implements Iterable<E> {
 
     /** Removes the entry of a document, which must have one. */
     void remove(int id) {
-        entries[Arrays.binarySearch(ids, 0, end, id)] = null;
+        entries[search(id)] = null;
         size--;
         if (size == 0 && owner != null) {
             owner.remove(key);

@@ -121,9 +121,9 @@ final class TextContent {
             frequency = sum(frequency, weight);
         }
 
-        Posting toPosting(Document document, Schema schema) {
+        Posting toPosting(int documentId, Schema schema) {
             return new Posting(
-                    document,
+                    documentId,
                     schema.has(IndexOption.NOFREQS) ? 1 : frequency,
                     schema.has(IndexOption.NOFIELDS) ? FieldMask.ALL : fields,
                     schema.has(IndexOption.NOOFFSETS) ? NO_POSITIONS : Arrays.copyOf(positions, count));

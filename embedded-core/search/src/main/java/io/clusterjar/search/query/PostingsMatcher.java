@@ -2,7 +2,7 @@ package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
-import io.clusterjar.search.index.Postings;
+import io.clusterjar.search.index.PostingList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +12,11 @@ final class PostingsMatcher<E> implements Matcher {
     /** The cost of a binary search. */
     static final int WORK_PER_LOOKUP = 4;
 
-    private final Postings<E> postings;
+    private final PostingList<E> postings;
     private final Function<E, @Nullable Hit> toHit;
     private final StepBudget budget;
 
-    PostingsMatcher(Postings<E> postings, Function<E, @Nullable Hit> toHit, StepBudget budget) {
+    PostingsMatcher(PostingList<E> postings, Function<E, @Nullable Hit> toHit, StepBudget budget) {
         this.postings = postings;
         this.toHit = toHit;
         this.budget = budget;

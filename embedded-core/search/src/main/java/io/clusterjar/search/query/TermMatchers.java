@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Posting;
+import io.clusterjar.search.index.PostingList;
 import io.clusterjar.search.index.Postings;
 import io.clusterjar.search.query.Clause.Pattern;
 import io.clusterjar.search.schema.Field;
@@ -24,6 +25,7 @@ final class TermMatchers {
     private static final int[] NO_POSITIONS = {};
     private static final int WORK_PER_TERM = 20;
     private static final int COMPARED_BYTES_PER_UNIT = 16;
+    private static final int DECODED_POSITIONS_PER_UNIT = 4;
 
     private final Index index;
     private final StepBudget budget;
@@ -44,13 +46,14 @@ final class TermMatchers {
             requireEmptyValues(fields.intersects(fieldsWith(FieldOption.INDEXEMPTY)));
         }
         countTerm();
-        Postings<Posting> postings = index.postings(word);
+        PostingList<Posting> postings = index.postings(word).reader();
         int documentCount = postings.size();
         boolean hasFields = !index.schema().has(IndexOption.NOFIELDS);
         boolean hasOffsets = !index.schema().has(IndexOption.NOOFFSETS);
         return new PostingsMatcher<>(
                 postings,
                 posting -> {
+                    budget.spend(posting.positions().length / DECODED_POSITIONS_PER_UNIT);
                     if (hasFields ? !posting.fields().intersects(fields) : fields.isEmpty()) {
                         return null;
                     }
