@@ -7,16 +7,19 @@ import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.module.ModuleInstance;
 import io.clusterjar.engine.module.ServerModule;
 import io.clusterjar.engine.module.Shards;
+import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.search.admin.AdminCommands;
 import io.clusterjar.search.admin.CursorCounts;
 import io.clusterjar.search.admin.InfoSections;
+import io.clusterjar.search.admin.ModuleBoundary;
 import io.clusterjar.search.aggregate.AggregateCommands;
 import io.clusterjar.search.cluster.ClusterCommands;
 import io.clusterjar.search.hybrid.HybridCommands;
 import io.clusterjar.search.index.Definitions;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Parameter;
+import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.profile.ProfileCommands;
 import io.clusterjar.search.result.ExplainCommands;
 import io.clusterjar.search.result.SearchCommands;
@@ -28,10 +31,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The service that adds Search to a node. It answers as version 8.0.2 of Redis' module. */
+/** The service that adds Search to a node. It answers as the node's {@link SearchVersion}. */
 public final class SearchModule implements ServerModule {
-    private static final int VERSION = 80_002;
-
     /** Called by {@link java.util.ServiceLoader}. */
     public SearchModule() {}
 
@@ -47,7 +48,12 @@ public final class SearchModule implements ServerModule {
 
     @Override
     public int version() {
-        return VERSION;
+        return SearchVersion.V8_0.number();
+    }
+
+    @Override
+    public int version(ServerProfile profile) {
+        return SearchVersion.of(profile).number();
     }
 
     @Override
@@ -95,10 +101,12 @@ public final class SearchModule implements ServerModule {
             commands.add(new ExplainCommands(indexes));
             commands.add(new WordCommands(indexes));
             commands.add(new SuggestionCommands());
+            ModuleBoundary boundary = new ModuleBoundary(indexes.config(), context::isAboveMaxMemory);
             Shards shards = context.shards();
             if (shards != null) {
-                commands.replaceAll(group -> new ClusterCommands(group, indexes, shards));
+                commands.replaceAll(group -> new ClusterCommands(group, indexes, boundary.around(shards)));
             }
+            commands.replaceAll(boundary::around);
         }
 
         @Override
@@ -113,7 +121,7 @@ public final class SearchModule implements ServerModule {
 
         @Override
         public Map<String, Map<String, String>> info() {
-            return InfoSections.of(indexes, cursors, VERSION);
+            return InfoSections.of(indexes, cursors, indexes.config().version().number());
         }
 
         @Override

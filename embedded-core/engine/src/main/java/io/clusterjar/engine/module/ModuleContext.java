@@ -31,6 +31,9 @@ public interface ModuleContext {
 
     Memory memory();
 
+    /** Returns true if {@code maxmemory} is set and the node uses more. */
+    boolean isAboveMaxMemory();
+
     NodeLog log();
 
     Keyspace keyspace();

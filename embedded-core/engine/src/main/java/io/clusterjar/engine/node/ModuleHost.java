@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
@@ -88,7 +89,8 @@ public final class ModuleHost {
         if (listener != null) {
             listeners.add(listener);
         }
-        String line = "name=" + module.name() + ",ver=" + module.version()
+        String line = "name=" + module.name() + ",ver="
+                + module.version(engine.env().config().profile())
                 + ",api=1,filters=0,usedby=[],using=[],options=[handle-io-errors]";
         info.add(InfoSections.Name.MODULES, out -> out.add("module", line));
         info.addModule(module.name(), instance::info);
@@ -162,6 +164,12 @@ public final class ModuleHost {
         @Override
         public Memory memory() {
             return engine.env().memory();
+        }
+
+        @Override
+        public boolean isAboveMaxMemory() {
+            long maxBytes = config().number(ConfigKey.MAXMEMORY);
+            return maxBytes > 0 && engine.usedMemory().countedBytes() > maxBytes;
         }
 
         @Override
