@@ -42,8 +42,6 @@ public final class Stemmers {
     static final int MAX_WORD_BYTES = 1024;
 
     private final Map<Language, SnowballStemmer> stemmers = new EnumMap<>(Language.class);
-    private final opennlp.tools.stemmer.Stemmer english = new opennlp.tools.stemmer.snowball.SnowballStemmer(
-            opennlp.tools.stemmer.snowball.SnowballStemmer.ALGORITHM.ENGLISH);
 
     /** Returns the stem of a word in lower case, or the word if it is very long, not UTF-8, or has no stemmer. */
     public String stem(Language language, String word) {
@@ -54,7 +52,7 @@ public final class Stemmers {
         }
         stemmer.setCurrent(decoded);
         stemmer.stem();
-        String stem = language == Language.ENGLISH ? english.stem(decoded).toString() : stemmer.getCurrent();
+        String stem = stemmer.getCurrent();
         return stem.isEmpty() || stem.equals(decoded) ? word : Bytes.toByteString(stem);
     }
 

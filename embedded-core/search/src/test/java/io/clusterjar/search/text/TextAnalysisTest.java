@@ -27,7 +27,7 @@ class TextAnalysisTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"GERMAN, mueller, muell", "ROMANIAN, şcoli, şcol"})
+    @CsvSource({"ENGLISH, added, ad", "GERMAN, mueller, muell", "ROMANIAN, şcoli, şcol"})
     void shouldKeepStemsOfRedisWhenLaterSnowballChangedThem(Language language, String word, String stem) {
         assertThat(stemmers.stem(language, Bytes.toByteString(word))).isEqualTo(Bytes.toByteString(stem));
     }
