@@ -38,7 +38,12 @@ class SphericalShapeModelTest {
     }
 
     /** A rectangle of the grid with an optional hole, or a point. */
-    private record Box(int left, int bottom, int right, int top, @Nullable Box hole) {
+    private record Box(
+            int left,
+            int bottom,
+            int right,
+            int top,
+            @Nullable Box hole) {
         boolean covers(double x, double y) {
             return x >= left && x <= right && y >= bottom && y <= top && (hole == null || !hole.surrounds(x, y));
         }

@@ -88,7 +88,8 @@ class SphericalShapeTest {
         }
         Shape largest = Shape.parse(ring.toString(), false);
 
-        assertThat(largest.is(Relation.CONTAINS, Shape.parse("POINT(0 90)", false), budget)).isTrue();
+        assertThat(largest.is(Relation.CONTAINS, Shape.parse("POINT(0 90)", false), budget))
+                .isTrue();
         assertThatThrownBy(() -> largest.is(Relation.WITHIN, largest, Timeouts.budget(500)))
                 .hasMessage(Timeouts.ERROR);
     }
