@@ -46,7 +46,7 @@ interface Accumulator {
         STDDEV
     }
 
-    /** The deviation is that of a sample, computed with Welford's method. */
+    /** The deviation is that of a sample, computed with Welford's method. Only it reads the elements of a list. */
     final class Statistics implements Accumulator {
         private final String input;
         private final Statistic statistic;
@@ -64,7 +64,8 @@ interface Accumulator {
 
         @Override
         public void add(Row row) {
-            for (Datum element : elements(row.property(input))) {
+            Datum value = row.propertyOrNull(input);
+            for (Datum element : statistic == Statistic.STDDEV ? elements(value) : List.of(value)) {
                 element.number().ifPresent(this::addNumber);
             }
         }

@@ -82,8 +82,12 @@ enum Operator {
     }
 
     private static boolean comparesAsNumbers(Datum left, Datum right) {
-        return (left instanceof Datum.Num && right instanceof Datum.Text)
-                || (left instanceof Datum.Text && right instanceof Datum.Num);
+        return (left instanceof Datum.Num && needsConversion(right))
+                || (right instanceof Datum.Num && needsConversion(left));
+    }
+
+    private static boolean needsConversion(Datum value) {
+        return !(value instanceof Datum.Num || value instanceof Datum.Null);
     }
 
     private static Datum asNumber(Datum value) {

@@ -5,9 +5,13 @@ import java.time.ZoneOffset;
 import java.time.temporal.IsoFields;
 import java.util.Locale;
 
-/** Formats a time like {@code strftime} in C, with the flags {@code - _ 0 ^}. Unknown conversions are copied. */
+/**
+ * Formats a time like {@code strftime} in C, with one of the flags {@code - _ 0 ^}. Unknown conversions are copied.
+ * Field widths, the flag {@code #} and combined flags are refused.
+ */
 final class TimeFormatter {
     private static final char NO_FLAG = ' ';
+    private static final String MODIFIERS = "-_^#0123456789";
 
     private TimeFormatter() {}
 
@@ -21,12 +25,27 @@ final class TimeFormatter {
             } else {
                 boolean hasFlag = position + 1 < pattern.length() && "-_0^EO".indexOf(pattern.charAt(position)) >= 0;
                 char flag = hasFlag ? pattern.charAt(position++) : NO_FLAG;
-                String text = convert(time, pattern.charAt(position++), flag);
-                result.append(flag == '^' ? text.toUpperCase(Locale.ROOT) : text);
+                char conversion = pattern.charAt(position++);
+                checkModifiers(time, pattern, position - 1);
+                String text = convert(time, conversion, flag);
+                result.append(flag == '^' && conversion != 'P' ? text.toUpperCase(Locale.ROOT) : text);
             }
             StringFunctions.checkLength(result);
         }
         return result.toString();
+    }
+
+    /** Throws if further modifiers stand at the position, and the conversion after them is a known one. */
+    private static void checkModifiers(LocalDateTime time, String pattern, int position) {
+        int end = position;
+        while (end < pattern.length() && MODIFIERS.indexOf(pattern.charAt(end)) >= 0) {
+            end++;
+        }
+        if (end > position
+                && end < pattern.length()
+                && !convert(time, pattern.charAt(end), NO_FLAG).startsWith("%")) {
+            throw new ExpressionException("timefmt supports no field width, flag # or combination of flags");
+        }
     }
 
     private static String convert(LocalDateTime time, char conversion, char flag) {

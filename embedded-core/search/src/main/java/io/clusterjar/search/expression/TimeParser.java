@@ -1,14 +1,16 @@
 package io.clusterjar.search.expression;
 
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 
 /**
- * Parses a time like {@code strptime} and {@code timegm} in C. Text after the pattern and a zone offset are ignored,
- * and fields that the pattern lacks are those of day 0 of January 1900.
+ * Parses a time like {@code strptime} and {@code timegm} in C. Text after the pattern, a zone offset and an ISO
+ * week are ignored, and fields that the pattern lacks are those of day 0 of January 1900.
  */
 final class TimeParser {
+    private static final int ABSENT = -1;
     private static final int FIRST_YEAR_OF_1900S = 69;
     private static final long MAX_EPOCH_SECONDS = 999_999_999_999_999L;
 
@@ -25,6 +27,15 @@ final class TimeParser {
     private boolean twelveHourClock;
     private boolean afternoon;
 
+    // These combine only after the whole text is read, since a pattern can have them in any order.
+    private boolean hasMonth;
+    private int century = ABSENT;
+    private int yearOfCentury = ABSENT;
+    private int dayOfYear = ABSENT;
+    private int weekday = ABSENT;
+    private int week = ABSENT;
+    private int firstWeekday;
+
     private TimeParser(String text) {
         this.text = text;
     }
@@ -37,12 +48,27 @@ final class TimeParser {
     }
 
     private long epochSeconds() {
-        return LocalDateTime.of(year, month, 1, 0, 0)
-                .plusDays(day - 1L)
+        return date().atStartOfDay()
                 .plusHours(twelveHourClock && afternoon ? hour + 12 : hour)
                 .plusMinutes(minute)
                 .plusSeconds(second)
                 .toEpochSecond(ZoneOffset.UTC);
+    }
+
+    /** A day of the year, or a week with a weekday, supplies the month and the day unless the text has them too. */
+    private LocalDate date() {
+        LocalDate newYear = LocalDate.of(century == ABSENT ? year : century * 100 + Math.max(0, yearOfCentury), 1, 1);
+        LocalDate implied;
+        if (dayOfYear != ABSENT) {
+            implied = newYear.plusDays(dayOfYear - 1L);
+        } else if (week != ABSENT && weekday != ABSENT) {
+            int firstWeek = Math.floorMod(firstWeekday - newYear.getDayOfWeek().getValue(), 7);
+            implied = newYear.plusDays(firstWeek + 7L * (week - 1) + Math.floorMod(weekday - firstWeekday, 7));
+        } else {
+            return newYear.withMonth(month).plusDays(day - 1L);
+        }
+        LocalDate start = hasMonth ? newYear.withMonth(month) : implied.withDayOfMonth(1);
+        return start.plusDays((day == 0 ? implied.getDayOfMonth() : day) - 1L);
     }
 
     private void match(String pattern) {
@@ -54,7 +80,7 @@ final class TimeParser {
             } else if (c != '%') {
                 failed = !accept(c);
             } else {
-                while (index < pattern.length() && "-_0^EO".indexOf(pattern.charAt(index)) >= 0) {
+                while (index < pattern.length() && "-_^#0123456789EO".indexOf(pattern.charAt(index)) >= 0) {
                     index++;
                 }
                 convert(index < pattern.length() ? pattern.charAt(index++) : '\0');
@@ -69,29 +95,36 @@ final class TimeParser {
             return;
         }
         switch (conversion) {
-            case 'a', 'A' -> name(Timestamps.DAYS);
-            case 'b', 'B', 'h' -> month = name(Timestamps.MONTHS) + 1;
-            case 'C' -> year = number(0, 99) * 100 + year % 100;
+            case 'a', 'A' -> weekday = name(Timestamps.DAYS);
+            case 'b', 'B', 'h' -> setMonth(name(Timestamps.MONTHS) + 1);
+            case 'C' -> century = number(0, 99);
             case 'd', 'e' -> day = number(1, 31);
             case 'H', 'k' -> setHour(number(0, 23), false);
             case 'I', 'l' -> setHour(number(1, 12) % 12, true);
-            case 'j' -> {
-                month = 1;
-                day = number(1, 366);
-            }
-            case 'm' -> month = number(1, 12);
+            case 'g' -> number(0, 99);
+            case 'G' -> number(0, 9999);
+            case 'j' -> dayOfYear = number(1, 366);
+            case 'm' -> setMonth(number(1, 12));
             case 'M' -> minute = number(0, 59);
             case 'n', 't' -> skipSpaces();
             case 'p' -> afternoon = name(List.of("AM", "PM")) == 1;
             case 's' -> setTime(LocalDateTime.ofEpochSecond(longNumber(0, MAX_EPOCH_SECONDS), 0, ZoneOffset.UTC));
             case 'S' -> second = number(0, 61);
-            case 'u', 'w' -> number(0, 7);
-            case 'U', 'V', 'W' -> number(0, 53);
-            case 'y' -> {
-                int shortYear = number(0, 99);
-                year = shortYear + (shortYear >= FIRST_YEAR_OF_1900S ? 1900 : 2000);
+            case 'u' -> weekday = number(1, 7) % 7;
+            case 'w' -> weekday = number(0, 6);
+            case 'U', 'W' -> {
+                week = number(0, 53);
+                firstWeekday = conversion == 'U' ? 0 : 1;
             }
-            case 'Y' -> year = number(0, 9999);
+            case 'V' -> number(0, 53);
+            case 'y' -> {
+                yearOfCentury = number(0, 99);
+                year = yearOfCentury + (yearOfCentury >= FIRST_YEAR_OF_1900S ? 1900 : 2000);
+            }
+            case 'Y' -> {
+                year = number(0, 9999);
+                yearOfCentury = ABSENT;
+            }
             case 'z' -> skipOffset();
             case 'Z' -> {
                 while (position < text.length() && !Character.isWhitespace(text.charAt(position))) {
@@ -103,6 +136,11 @@ final class TimeParser {
         }
     }
 
+    private void setMonth(int value) {
+        month = value;
+        hasMonth = true;
+    }
+
     private void setHour(int value, boolean ofHalfDay) {
         hour = value;
         twelveHourClock = ofHalfDay;
@@ -110,7 +148,7 @@ final class TimeParser {
 
     private void setTime(LocalDateTime time) {
         year = time.getYear();
-        month = time.getMonthValue();
+        setMonth(time.getMonthValue());
         day = time.getDayOfMonth();
         setHour(time.getHour(), false);
         minute = time.getMinute();

@@ -78,6 +78,16 @@ class PipelineTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void shouldReadTheElementsOfAListOnlyForTheDeviation(Topology topology) {
+        try (Deployment redis = letters(new Deployment(topology))) {
+            assertThat(redis.aggregate("FILTER @n==2 APPLY split('1,2,3') AS x GROUPBY 0"
+                            + " REDUCE SUM 1 @x AS sum REDUCE MIN 1 @x AS min REDUCE STDDEV 1 @x AS deviation"))
+                    .isEqualTo("[1, [sum, nan, min, inf, deviation, 1]]");
+        }
+    }
+
     private static Deployment letters(Deployment redis) {
         redis.write(
                 "FT.CREATE i SCHEMA n NUMERIC SORTABLE s TEXT SORTABLE",

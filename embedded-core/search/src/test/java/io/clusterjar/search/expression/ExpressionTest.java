@@ -50,6 +50,32 @@ class ExpressionTest {
             parsetime('2024 060', '%Y %j'); 1709164800
             parsetime('1709214307', '%s'); 1709214307
             parsetime('2024-13-01', '%F') == NULL; 1
+            parsetime('2024 09 4', '%Y %U %w'); 1709769600
+            parsetime('2024 09 Thu', '%Y %W %a'); 1709164800
+            parsetime('2024 09 7', '%Y %W %u'); 1709424000
+            parsetime('2023 00 0', '%Y %W %w'); 1672531200
+            parsetime('2024 09', '%Y %U'); 1703980800
+            parsetime('2024 09 4', '%G %V %u'); -2209075200
+            parsetime('1924-03-01', '%C%y-%m-%d'); -1446508800
+            parsetime('2024 060 05', '%Y %j %d'); 1707091200
+            parsetime('2024 03 060', '%4Y %m %j'); 1711670400
+            parsetime('7', '%w') == NULL; 1
+            timefmt(0, '%^P %3N 5%1'); am %3N 5%1
+            timefmt(0, '%6Y'); timefmt supports no field width, flag # or combination of flags
+            timefmt(0, '%-^b'); timefmt supports no field width, flag # or combination of flags
+            +inf; inf
+            -inf < @n && @n < +inf; 1
+            1 - -inf; inf
+            (+inf) + (-inf); -nan
+            inf; Unknown symbol 'inf'
+            +info; Syntax error at offset 4 near 'o'
+            split('1,2') == 1; 0
+            split('1,2') > 1; Error converting string '[1,2]' to number
+            case(exists(@absent), @absent, 'none'); none
+            case(@n > 7 && @s == 'Blue Fox', case(0, 1, 2), 3); 2
+            case(-1, 'a', 'b'); a
+            case(NULL, 'a', 'b'); b
+            case(1, 2); Function 'case' expects 3 arguments, but got 2
             'open; Syntax error at offset 0 near 'open'
             """)
     void shouldEvaluate(String source, String expected) {
