@@ -7,6 +7,7 @@ import io.clusterjar.LocalClient;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
@@ -59,6 +60,10 @@ final class Deployment implements AutoCloseable {
 
     void configure(String parameter, String value) {
         masters.forEach(node -> node.execute("CONFIG", "SET", parameter, value));
+    }
+
+    void advance(Duration time) {
+        redis.clock().advance(time);
     }
 
     /** Sends a line on the connection for queries. */
