@@ -79,6 +79,51 @@ class StockConfigurationTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(ServerVersion.class)
+    void shouldApplyModuleArgumentsWhenAFileIsThatOfRedisStack(ServerVersion version) throws IOException {
+        Path file = Files.writeString(directory.resolve("redis-stack.conf"), """
+                port 6379
+                daemonize no
+                loadmodule /opt/redis-stack/lib/rediscompat.so
+                loadmodule /opt/redis-stack/lib/redisearch.so MAXSEARCHRESULTS 10000 MAXAGGREGATERESULTS -1 \
+                TIMEOUT 9 MT_MODE MT_MODE_FULL WORKER_THREADS 4 NOGC MAXEXPANSIONS 500 ON_TIMEOUT FAIL
+                loadmodule /opt/redis-stack/lib/redistimeseries.so DUPLICATE_POLICY LAST NUM_THREADS 8 \
+                RETENTION_POLICY=20
+                loadmodule /opt/redis-stack/lib/rejson.so
+                loadmodule /opt/redis-stack/lib/redisbloom.so ERROR_RATE 0.001 INITIAL_SIZE 400 CF_MAX_EXPANSIONS 8
+                loadmodule /opt/redis-stack/lib/redisgears.so v8-plugin-path /opt/redis-stack/lib/plugin.so
+                """);
+
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .version(version)
+                .configFile(file)
+                .config("search-timeout", "500")
+                .startStepped(1)) {
+            ClusterNode node = redis.node(0);
+            node.stop();
+            node.restart();
+
+            assertThat(modules(node)).containsExactlyInAnyOrderElementsOf(NAMES);
+            assertThat(String.valueOf(node.execute("CONFIG", "GET", "search-*", "ts-*", "bf-*", "cf-*"))
+                            .replace(']', ','))
+                    .contains(
+                            "search-max-search-results, 10000,",
+                            "search-max-aggregate-results, 2147483648,",
+                            "search-timeout, 500,",
+                            "search-no-gc, yes",
+                            "search-max-prefix-expansions, 500,",
+                            "search-on-timeout, fail",
+                            "ts-duplicate-policy, last",
+                            "ts-num-threads, 8,",
+                            "ts-retention-policy, 0,",
+                            "bf-error-rate, 0.001",
+                            "bf-initial-size, 400",
+                            "cf-max-expansions, 8");
+            assertThat(String.valueOf(node.execute("MODULE", "LIST"))).contains("args, [ERROR_RATE, 0.001, ");
+        }
+    }
+
     @Test
     void shouldNotLoadVectorSetsWhenAFileLoadsOnlySomeModules() throws IOException {
         Path file = Files.write(

@@ -10,12 +10,14 @@ import io.clusterjar.search.index.Indexes;
 
 /** The commands that create, change, describe and drop indexes. */
 public final class AdminCommands implements CommandGroup {
+    private final Indexes indexes;
     private final IndexWrites writes;
     private final Aliases aliases;
     private final IndexReads reads;
     private final IndexInfo info;
 
     public AdminCommands(Indexes indexes, CursorCounts cursors) {
+        this.indexes = indexes;
         writes = new IndexWrites(indexes);
         aliases = new Aliases(indexes);
         reads = new IndexReads(indexes);
@@ -51,7 +53,8 @@ public final class AdminCommands implements CommandGroup {
             case FT_MGET -> reads.getAll(call);
             case _FT_DEBUG -> reads.debug(call);
             case FT_CONFIG, _FT_CONFIG -> LegacyConfig.run(call);
-            case FT_ADD, FT_DEL, _FT_SAFEADD, SEARCH_CLUSTERSET, SEARCH_CLUSTERINFO, SEARCH_CLUSTERREFRESH ->
+            case FT_DEL -> DocumentDeletion.run(call, indexes);
+            case FT_ADD, _FT_SAFEADD, SEARCH_CLUSTERSET, SEARCH_CLUSTERINFO, SEARCH_CLUSTERREFRESH ->
                 throw new CommandError("ERR " + Requests.name(call) + " is not supported by clusterjar");
         };
     }

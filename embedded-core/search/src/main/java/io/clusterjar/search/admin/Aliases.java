@@ -57,7 +57,8 @@ final class Aliases {
 
     CallOutcome list(Call call) {
         Requests.checkCount(call, 2, 2);
-        List<String> names = indexes.aliasesOf(indexes.require(call, call.args().text(1)));
+        List<String> names =
+                indexes.aliasesOf(indexes.requireDefinition(call, call.args().text(1)));
         call.reply().set(names.size());
         names.forEach(call.reply()::bulk);
         return call.reply().done();

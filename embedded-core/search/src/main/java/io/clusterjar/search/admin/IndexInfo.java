@@ -6,6 +6,7 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
+import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldOption;
 import io.clusterjar.search.schema.FieldType;
@@ -48,7 +49,7 @@ final class IndexInfo {
                 .report("index_definition", definition(schema))
                 .reports(
                         "attributes",
-                        schema.fields().stream().map(IndexInfo::attribute).toList());
+                        schema.fields().stream().map(this::attribute).toList());
         addSizes(totals, report);
         report.integer("hash_indexing_failures", totals.failures().count())
                 .number("total_indexing_time", 0)
@@ -105,7 +106,7 @@ final class IndexInfo {
         return new Report().status("identifier", field.identifier()).status("attribute", field.name());
     }
 
-    private static Report attribute(Field field) {
+    private Report attribute(Field field) {
         Report report = names(field).status("type", field.type().name());
         switch (field.type()) {
             case TEXT -> report.number("WEIGHT", field.weight());
@@ -120,7 +121,7 @@ final class IndexInfo {
                 .toList());
     }
 
-    private static void addVectorOptions(VectorOptions vector, Report report) {
+    private void addVectorOptions(VectorOptions vector, Report report) {
         report.status("algorithm", vector.algorithm().toString())
                 .status("data_type", vector.type().name())
                 .integer("dim", vector.dimension())
@@ -131,6 +132,9 @@ final class IndexInfo {
             report.integer("graph_max_degree", vector.m())
                     .integer("construction_window_size", vector.efConstruction())
                     .status("compression", vector.compression());
+            if (vector.isCompressed() && indexes.config().version() == SearchVersion.V8_8) {
+                report.integer("training_threshold", vector.trainingThreshold());
+            }
         }
     }
 
@@ -187,14 +191,14 @@ final class IndexInfo {
         return report;
     }
 
-    private static Report errors(IndexStatistics.Failures errors) {
+    private Report errors(IndexStatistics.Failures errors) {
         return new Report()
                 .integer("indexing failures", errors.count())
-                .status("last indexing error", errors.lastMessage())
+                .status("last indexing error", indexes.config().version().errorText(errors.lastMessage()))
                 .bulk("last indexing error key", errors.lastKey());
     }
 
-    private static Report statistics(Index index, Field field, IndexStatistics totals) {
+    private Report statistics(Index index, Field field, IndexStatistics totals) {
         IndexStatistics.Failures failures =
                 totals.fieldFailures().getOrDefault(field.name(), IndexStatistics.Failures.of(index.errors(field)));
         Report report = names(field).report("Index Errors", errors(failures));

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 @SuppressWarnings("ImmutableEnumChecker") // Pattern is immutable.
 enum ErrorCode {
     INDEX_NOT_FOUND("Index not found", "Unknown index name", "Alias does not belong"),
-    INDEX_EXISTS("(Index|Alias) already exists", "Property `.*` (already exists in schema|specified more than once)"),
+    INDEX_EXISTS("(Index|Alias) already exists", "Property `.*` already exists in schema"),
     ALIAS_CONFLICT("Alias conflicts"),
     ARG_UNRECOGNIZED("Unknown argument"),
     EXPR(
@@ -63,7 +63,7 @@ enum ErrorCode {
             "Invalid value was given",
             "Could not convert value to a number",
             "[A-Z/]+ fields can only contain"),
-    FIELD_DUP("Distance field was specified twice"),
+    FIELD_DUP("Distance field was specified twice", "Property `.*` specified more than once"),
     HYBRID_ATTR_NON_HYBRID("hybrid query attributes"),
     HYBRID_POLICY_BAD("invalid hybrid policy"),
     ADHOC_BATCH_SIZE_IRRELEVANT("'batch size' is irrelevant"),

@@ -13,6 +13,7 @@ import java.util.Locale;
  *
  * @param m {@code M}, or the {@code GRAPH_MAX_DEGREE} of SVS-VAMANA
  * @param efConstruction {@code EF_CONSTRUCTION}, or the {@code CONSTRUCTION_WINDOW_SIZE} of SVS-VAMANA
+ * @param trainingThreshold the {@code TRAINING_THRESHOLD} of SVS-VAMANA
  * @param argumentCount the number of arguments that were parsed, from the algorithm on
  */
 public record VectorOptions(
@@ -23,6 +24,7 @@ public record VectorOptions(
         long m,
         long efConstruction,
         String compression,
+        long trainingThreshold,
         int argumentCount) {
 
     /** The largest {@code DIM}. */
@@ -31,6 +33,7 @@ public record VectorOptions(
     private static final long DEFAULT_M = 16;
     private static final long DEFAULT_GRAPH_MAX_DEGREE = 32;
     private static final long DEFAULT_EF_CONSTRUCTION = 200;
+    private static final long DEFAULT_TRAINING_THRESHOLD = 10_240;
     private static final String MISSING = "Expected an argument, but none provided";
     private static final String NOT_A_NUMBER = "Could not convert argument to expected type";
     private static final String OUT_OF_BOUNDS = "Value is outside acceptable bounds";
@@ -57,6 +60,10 @@ public record VectorOptions(
 
     public boolean isVamana() {
         return algorithm == Algorithm.SVS_VAMANA;
+    }
+
+    public boolean isCompressed() {
+        return !compression.equals(COMPRESSIONS.get(0));
     }
 
     /** Returns the length of one encoded vector. */
@@ -88,6 +95,7 @@ public record VectorOptions(
         int dimension = 0;
         long m = algorithm == Algorithm.SVS_VAMANA ? DEFAULT_GRAPH_MAX_DEGREE : DEFAULT_M;
         String compression = COMPRESSIONS.get(0);
+        long trainingThreshold = DEFAULT_TRAINING_THRESHOLD;
         long efConstruction = DEFAULT_EF_CONSTRUCTION;
         for (int i = 0; i < pairs.size(); i += 2) {
             String name = pairs.get(i).toUpperCase(Locale.ROOT);
@@ -107,6 +115,7 @@ public record VectorOptions(
                 case "M", "GRAPH_MAX_DEGREE" -> m = integer(value, 1, Long.MAX_VALUE, subject);
                 case "EF_CONSTRUCTION", "CONSTRUCTION_WINDOW_SIZE" ->
                     efConstruction = integer(value, 1, Long.MAX_VALUE, subject);
+                case "TRAINING_THRESHOLD" -> trainingThreshold = integer(value, 1, Long.MAX_VALUE, subject);
                 case "EPSILON" -> checkEpsilon(value, subject);
                 case "INITIAL_CAP" -> integer(value, 0, Long.MAX_VALUE, subject);
                 default -> integer(value, 1, Long.MAX_VALUE, subject);
@@ -127,7 +136,16 @@ public record VectorOptions(
         if (algorithm == Algorithm.SVS_VAMANA && type != ElementType.FLOAT32 && type != ElementType.FLOAT16) {
             throw bad(algorithm + " index `TYPE`", "Expected FLOAT16 or FLOAT32");
         }
-        return new VectorOptions(algorithm, type, dimension, metric, m, efConstruction, compression, pairs.size() + 2);
+        return new VectorOptions(
+                algorithm,
+                type,
+                dimension,
+                metric,
+                m,
+                efConstruction,
+                compression,
+                trainingThreshold,
+                pairs.size() + 2);
     }
 
     private static boolean accepts(Algorithm algorithm, String name) {

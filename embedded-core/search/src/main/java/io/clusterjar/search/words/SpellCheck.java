@@ -62,7 +62,7 @@ final class SpellCheck {
     private void parseOptions(Args args) {
         int at = 3;
         while (at < args.count()) {
-            if (args.is(at, "dialect")) {
+            if (args.is(at, "dialect") || args.is(at, "params")) {
                 at = options.parse(args, at);
             } else if (args.is(at, "distance")) {
                 if (at + 1 == args.count()) {
@@ -100,6 +100,7 @@ final class SpellCheck {
         while (next < args.count()
                 && !args.is(next, "terms")
                 && !args.is(next, "distance")
+                && !args.is(next, "params")
                 && !args.is(next, "dialect")) {
             (includes ? includedWords : excludedWords).add(Terms.lowerCase(args.text(next++)));
         }
