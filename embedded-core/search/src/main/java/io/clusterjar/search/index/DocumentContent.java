@@ -171,7 +171,7 @@ final class DocumentContent {
             }
             case GEOSHAPE -> {
                 for (String value : values) {
-                    Shape shape = Shape.parse(value);
+                    Shape shape = Shape.parse(value, field);
                     additions.add(document -> data.addShape(document, shape));
                 }
             }

@@ -3,10 +3,12 @@ package io.clusterjar.search.index;
 import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.Schema;
+import io.clusterjar.search.text.Language;
 import io.clusterjar.search.text.Stemmers;
 import io.clusterjar.search.vector.VectorIndex;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,7 @@ public final class Index {
     private final List<FieldData> fields = new ArrayList<>();
     private final IndexErrors errors = new IndexErrors();
     private final boolean[] usedDialects = new boolean[DIALECTS];
+    private final Map<Language, Long> documentsByLanguage = new EnumMap<>(Language.class);
     private Schema schema;
     private boolean isDropped;
     private long totalLength;
@@ -93,6 +96,7 @@ public final class Index {
     }
 
     private void count(Document document, long sign) {
+        documentsByLanguage.merge(document.language(), sign, Long::sum);
         totalLength += sign * document.length();
         recordCount += sign * document.listCount();
         positionCount += sign * document.positionCount;
@@ -159,6 +163,10 @@ public final class Index {
         return documents;
     }
 
+    public boolean hasDocumentsIn(Language language) {
+        return documentsByLanguage.getOrDefault(language, 0L) > 0;
+    }
+
     public @Nullable Document document(int id) {
         return documents.find(id);
     }
@@ -206,7 +214,7 @@ public final class Index {
 
     /** Returns the documents whose shape has a relation to a shape in well-known text. */
     public List<Document> shapes(Field field, Shape.Relation relation, String wkt, StepBudget budget) {
-        return data(field).shapes(relation, Shape.parse(wkt), budget);
+        return data(field).shapes(relation, Shape.parse(wkt, field), budget);
     }
 
     /** Returns the documents that lack a field with {@code INDEXMISSING}. */

@@ -60,7 +60,7 @@ final class TextContent {
             if (value.isEmpty() && field.has(FieldOption.INDEXEMPTY)) {
                 addWord(field, "");
             }
-            Tokenizer.forEach(value, index.schema().stopWords(), token -> addWord(field, token.term()));
+            Tokenizer.forEach(value, language, index.schema().stopWords(), token -> addWord(field, token.term()));
         }
     }
 

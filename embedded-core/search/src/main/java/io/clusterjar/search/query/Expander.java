@@ -86,7 +86,8 @@ final class Expander {
                 add(union, Terms.PHONETIC_PREFIX + sound, node.fields);
             }
         }
-        if (options.expander.includes(Mode.SBSTEM) && node.fields.intersects(stemmedFields)) {
+        boolean hasStems = language != Language.CHINESE && node.fields.intersects(stemmedFields);
+        if (options.expander.includes(Mode.SBSTEM) && hasStems) {
             // A word without a field looks for its stem in NOSTEM fields too.
             FieldMask fields = node.fields.equals(FieldMask.ALL) ? node.fields : node.fields.and(stemmedFields);
             String stem = index.stemmers().stem(language, word);
