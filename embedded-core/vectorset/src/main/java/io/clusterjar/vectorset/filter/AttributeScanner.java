@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * that name, compares names without unescaping them, and tolerates many errors in the values that it skips.
  */
 final class AttributeScanner {
-    /** An attribute with deeper arrays counts as missing. */
-    static final int MAX_DEPTH = 128;
-
     /** The most items in one attribute, including those of nested arrays. */
     static final int MAX_ITEMS = 100_000;
 
     private static final int END = -1;
+
+    /** Stands for an array in an array, whose items no operator reads. */
+    private static final Value NESTED_ARRAY = new Value.Tuple(List.of());
 
     private final byte[] json;
     private final Work work;
@@ -32,7 +32,7 @@ final class AttributeScanner {
     /** Returns the value of a member, or null if it is missing, invalid or an object. */
     static @Nullable Value find(byte[] json, String name, Work work) {
         AttributeScanner scanner = new AttributeScanner(json, work);
-        Value value = scanner.seek(name) ? scanner.value(0) : null;
+        Value value = scanner.seek(name) ? scanner.value() : null;
         work.spend(scanner.at);
         return value;
     }
@@ -115,12 +115,15 @@ final class AttributeScanner {
         return at > from;
     }
 
-    private @Nullable Value value(int depth) {
+    private @Nullable Value value() {
+        return skipSpaces() == '[' ? array() : scalar();
+    }
+
+    private @Nullable Value scalar() {
         work.spend(Work.VALUE_STEPS);
         int first = skipSpaces();
         return switch (first) {
             case '"' -> string();
-            case '[' -> depth < MAX_DEPTH ? array(depth + 1) : null;
             case 't' -> word("true", Value.Numeric.of(true));
             case 'f' -> word("false", Value.Numeric.of(false));
             case 'n' -> word("null", Value.Null.NULL);
@@ -154,23 +157,41 @@ final class AttributeScanner {
         return new Value.Text(text.toString());
     }
 
-    private @Nullable Value array(int depth) {
-        at++;
+    /** Reads an array without recursion, so that any nesting works. */
+    private @Nullable Value array() {
         List<Value> items = new ArrayList<>();
-        if (accept(']')) {
-            return new Value.Tuple(items);
-        }
+        int depth = 0;
         do {
-            Value item = value(depth);
-            if (item == null) {
-                return null;
+            boolean opened = false;
+            while (accept('[')) {
+                work.spend(Work.VALUE_STEPS);
+                addItem(items, NESTED_ARRAY, depth++);
+                opened = true;
             }
-            if (++itemCount > MAX_ITEMS) {
-                throw new CommandError("ERR FILTER reads an attribute with more than " + MAX_ITEMS + " array items");
+            if (!opened || skipSpaces() != ']') {
+                Value item = scalar();
+                if (item == null) {
+                    return null;
+                }
+                addItem(items, item, depth);
             }
-            items.add(item);
+            while (accept(']')) {
+                if (--depth == 0) {
+                    return new Value.Tuple(items);
+                }
+            }
         } while (accept(','));
-        return accept(']') ? new Value.Tuple(items) : null;
+        return null;
+    }
+
+    /** Counts a value inside {@code depth} arrays, and keeps it if it belongs to the outermost. */
+    private void addItem(List<Value> items, Value item, int depth) {
+        if (depth > 0 && ++itemCount > MAX_ITEMS) {
+            throw new CommandError("ERR FILTER reads an attribute with more than " + MAX_ITEMS + " array items");
+        }
+        if (depth == 1) {
+            items.add(item);
+        }
     }
 
     private boolean accept(char c) {

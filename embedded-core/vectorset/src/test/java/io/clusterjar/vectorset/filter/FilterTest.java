@@ -30,13 +30,21 @@ class FilterTest {
     }
 
     @Test
-    void shouldTreatAnAttributeAsMissingWhenItsArraysAreTooDeep() {
-        int depth = AttributeScanner.MAX_DEPTH;
+    void shouldReadAnAttributeWhenItsArraysAreDeep() {
+        String deepest = "[".repeat(AttributeScanner.MAX_ITEMS - 1) + "]".repeat(AttributeScanner.MAX_ITEMS - 1);
 
-        assertThat(matches(".a", "{\"a\":" + "[".repeat(depth) + "]".repeat(depth) + "}"))
+        assertThat(matches("2 in .a", "{\"a\":[" + deepest + ",2]}")).isTrue();
+        assertThatThrownBy(() -> matches("2 in .a", "{\"a\":[[" + deepest + "],2]}"))
+                .hasMessageContaining("more than 100000 array items");
+    }
+
+    @Test
+    void shouldValidateNestedArraysButNotSearchThem() {
+        assertThat(matches("3 in .a and not (2 in .a)", "{\"a\":[ [ ], [2, [\"]\"]] , 3 ]}"))
                 .isTrue();
-        assertThat(matches(".a", "{\"a\":" + "[".repeat(depth + 1) + "]".repeat(depth + 1) + "}"))
-                .isFalse();
+        for (String invalid : new String[] {"[[1,]]", "[[1]", "[[1][2]]", "[[{}]]", "[,]", "[[],]", "["}) {
+            assertThat(matches(".a", "{\"a\":" + invalid + "}")).as(invalid).isFalse();
+        }
     }
 
     @Test
