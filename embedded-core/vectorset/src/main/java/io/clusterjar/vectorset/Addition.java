@@ -3,6 +3,7 @@ package io.clusterjar.vectorset;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code VADD}. */
@@ -11,6 +12,7 @@ final class Addition {
     private static final int DEFAULT_EFFORT = 200;
 
     private final Call call;
+    private final LongSupplier nextUid;
     private final Arguments arguments;
 
     /** The value of {@code REDUCE}, or 0. */
@@ -21,8 +23,9 @@ final class Addition {
     private int effort = DEFAULT_EFFORT;
     private byte @Nullable [] attributes;
 
-    Addition(Call call) {
+    Addition(Call call, LongSupplier nextUid) {
         this.call = call;
+        this.nextUid = nextUid;
         arguments = new Arguments(call.args());
     }
 
@@ -46,6 +49,7 @@ final class Addition {
         call.reserveMemory(set.bytesOf(call.args().length(nameIndex), Graph.MAX_LEVEL));
         boolean added = store(set, call.args().text(nameIndex), values);
         if (existing == null) {
+            set.uid(nextUid);
             call.put(1, set, false);
         }
         Writes.changed(call);

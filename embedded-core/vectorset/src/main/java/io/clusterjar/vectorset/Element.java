@@ -16,7 +16,7 @@ final class Element {
     /** Empty if there are none. They are usually JSON, but any text is accepted. */
     byte[] attributes = Bytes.EMPTY;
 
-    /** The position in {@link VectorSet#elements}. */
+    /** The position in {@link Elements}. */
     int index;
 
     Element(String name, Vector vector, int level) {

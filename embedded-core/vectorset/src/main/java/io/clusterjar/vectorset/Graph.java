@@ -1,17 +1,13 @@
 package io.clusterjar.vectorset;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hierarchical navigable small world graph (HNSW) of a set. Searches are exact and do not use it. It exists for
- * {@code VLINKS}, and because Redis searches a set from an RDB file only along the links in that file.
+ * The hierarchical navigable small world graph (HNSW) of a set. It serves {@code VLINKS} and approximate searches. It
+ * is also built while searches are exact, because Redis searches a set from an RDB file only along the links in that file.
  *
  * <p>Every link has a reverse link. Every change depends only on what an RDB file stores, so replicas build the same
  * graph.
@@ -32,13 +28,16 @@ final class Graph {
 
     private final Space space;
     private final int linksPerLayer;
+    private final Elements elements;
+    private final Marks marks = new Marks();
 
     /** The element with the highest level, and the first name among those. */
     private @Nullable Element entry;
 
-    Graph(Space space, int linksPerLayer) {
+    Graph(Space space, int linksPerLayer, Elements elements) {
         this.space = space;
         this.linksPerLayer = linksPerLayer;
+        this.elements = elements;
     }
 
     /** Derives a level from a name. Each layer has a quarter of the elements of the layer below. */
@@ -77,10 +76,11 @@ final class Graph {
 
     /** Links a new element to the best of its {@code effort} nearest elements. */
     void insert(Element element, int effort) {
+        Vector.Probe probe = element.vector.probe();
         Element start = entry;
         for (int layer = maxLevel(); start != null && layer >= 0; layer--) {
             boolean linked = layer <= element.level();
-            List<Neighbor> nearest = search(element.vector, start, layer, linked ? Math.max(effort, chosenLinks()) : 1);
+            List<Neighbor> nearest = searchLayer(probe, start, layer, linked ? Math.max(effort, chosenLinks()) : 1);
             if (linked) {
                 for (Neighbor neighbor : choose(nearest)) {
                     connect(element, neighbor, layer);
@@ -91,57 +91,64 @@ final class Graph {
         adopt(element);
     }
 
-    /** Returns up to {@code count} elements near the vector, from the nearest. */
-    private List<Neighbor> search(Vector vector, Element start, int layer, int count) {
-        int maxVisits = Math.min(MAX_VISITS, MAX_SEARCH_BYTES / space.vectorBytes());
-        Set<Element> visited = new HashSet<>(List.of(start));
-        Neighbor first = new Neighbor(start, space.distance(vector, start.vector));
-        PriorityQueue<Neighbor> open = new PriorityQueue<>(List.of(first));
-        Nearest nearest = new Nearest(count);
-        nearest.offer(first);
-        while (!open.isEmpty() && !nearest.excludes(open.element())) {
-            for (Element target : open.remove().element().layers[layer].targets()) {
-                if (visited.size() < maxVisits && visited.add(target)) {
-                    Neighbor neighbor = new Neighbor(target, space.distance(vector, target.vector));
-                    if (nearest.offer(neighbor)) {
-                        open.add(neighbor);
-                    }
-                }
-            }
+    /**
+     * Returns up to {@code count} elements near a vector, from the nearest. There are fewer only if the set has no more
+     * that pass the filter, or if the search reaches {@code maxExpansions} on the bottom layer.
+     */
+    List<Neighbor> search(Vector.Probe probe, int count, IntPredicate filter, long maxExpansions) {
+        Element start = entry;
+        if (start == null) {
+            return List.of();
         }
-        return nearest.sorted();
+        for (int layer = maxLevel(); layer > 0; layer--) {
+            start = searchLayer(probe, start, layer, 1).get(0).element();
+        }
+        LayerSearch search = new LayerSearch(elements, marks, probe, count, filter);
+        if (search.run(start, 0, Integer.MAX_VALUE, maxExpansions)) {
+            search.completeFromUnreached();
+        }
+        return search.results();
+    }
+
+    private List<Neighbor> searchLayer(Vector.Probe probe, Element start, int layer, int count) {
+        LayerSearch search = new LayerSearch(elements, marks, probe, count, LayerSearch.ANY);
+        search.run(start, layer, Math.min(MAX_VISITS, MAX_SEARCH_BYTES / space.vectorBytes()), Long.MAX_VALUE);
+        return search.results();
     }
 
     /** Prefers candidates in different directions: those that are nearer to the new element than to a chosen one. */
     private List<Neighbor> choose(List<Neighbor> candidates) {
         List<Neighbor> chosen = new ArrayList<>();
+        List<Vector.Probe> probes = new ArrayList<>();
         List<Neighbor> rest = new ArrayList<>();
         int comparisons = MAX_SEARCH_BYTES / space.vectorBytes();
         for (int i = 0; i < candidates.size() && chosen.size() < chosenLinks(); i++) {
             Neighbor candidate = candidates.get(i);
+            Vector vector = elements.vector(candidate.element().index);
             boolean diverse = true;
-            for (int j = 0; diverse && j < chosen.size(); j++) {
-                diverse = comparisons-- > 0
-                        && space.distance(
-                                        candidate.element().vector,
-                                        chosen.get(j).element().vector)
-                                >= candidate.distance();
+            for (int j = 0; diverse && j < probes.size(); j++) {
+                diverse = comparisons-- > 0 && probes.get(j).distanceTo(vector) >= candidate.distance();
             }
-            (diverse ? chosen : rest).add(candidate);
+            if (diverse) {
+                chosen.add(candidate);
+                probes.add(vector.probe());
+            } else {
+                rest.add(candidate);
+            }
         }
         chosen.addAll(rest.subList(0, Math.min(rest.size(), chosenLinks() - chosen.size())));
         return chosen;
     }
 
-    /** Links a new element to a neighbour. A full neighbour drops its farthest link, but keeps a path to that element. */
+    /** Links a new element to a neighbour. A full neighbour drops its farthest link, but keeps a path to its end. */
     private void connect(Element element, Neighbor neighbor, int layer) {
         Element target = neighbor.element();
         Links own = element.layers[layer];
         Links theirs = target.layers[layer];
-        if (own.size() >= capacity(layer) || own.targets().contains(target)) {
+        if (own.size() >= capacity(layer) || own.contains(target)) {
             return;
         }
-        Neighbor farthest = theirs.size() < capacity(layer) ? null : theirs.farthest(space, target);
+        Neighbor farthest = theirs.size() < capacity(layer) ? null : farthest(target, layer);
         if (farthest != null) {
             if (own.size() + 2 > capacity(layer) || (own.size() > 1 && farthest.distance() <= neighbor.distance())) {
                 return;
@@ -149,23 +156,55 @@ final class Graph {
             Element dropped = farthest.element();
             theirs.remove(dropped);
             dropped.layers[layer].remove(target);
-            if (!own.targets().contains(dropped)
-                    && Collections.disjoint(new HashSet<>(theirs.targets()), dropped.layers[layer].targets())) {
-                link(element, dropped, layer);
+            if (!own.contains(dropped) && !shareTarget(theirs, dropped.layers[layer])) {
+                link(element, new Neighbor(dropped, Links.UNKNOWN_DISTANCE), layer);
             }
         }
-        link(element, target, layer);
+        link(element, neighbor, layer);
     }
 
-    private static void link(Element a, Element b, int layer) {
-        a.layers[layer].add(b);
-        b.layers[layer].add(a);
+    /** Returns the farthest neighbour of an element on a layer, or null if it has none. */
+    @Nullable
+    Neighbor farthest(Element element, int layer) {
+        return element.layers[layer].farthest(element, elements);
     }
 
-    /** Unlinks an element, and links its neighbours to each other. */
-    void remove(Element element, List<Element> remaining) {
+    private boolean shareTarget(Links a, Links b) {
+        markTargets(a);
+        for (int i = 0; i < b.size(); i++) {
+            if (marks.contains(b.target(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void markTargets(Links links) {
+        marks.clear(elements.size());
+        for (int i = 0; i < links.size(); i++) {
+            marks.add(links.target(i));
+        }
+    }
+
+    private static void link(Element element, Neighbor neighbor, int layer) {
+        element.layers[layer].add(neighbor.element().index, neighbor.distance());
+        neighbor.element().layers[layer].add(element.index, neighbor.distance());
+    }
+
+    /** Returns the neighbours of an element on a layer. */
+    List<Element> neighbors(Element element, int layer) {
+        Links links = element.layers[layer];
+        List<Element> neighbors = new ArrayList<>(links.size());
+        for (int i = 0; i < links.size(); i++) {
+            neighbors.add(elements.get(links.target(i)));
+        }
+        return neighbors;
+    }
+
+    /** Removes an element from the {@link Elements}, and links its neighbours to each other. */
+    void remove(Element element) {
         for (int layer = 0; layer <= element.level(); layer++) {
-            List<Element> orphans = element.layers[layer].targets();
+            List<Element> orphans = neighbors(element, layer);
             for (Element orphan : orphans) {
                 orphan.layers[layer].remove(element);
             }
@@ -175,24 +214,28 @@ final class Graph {
                 reconnect(orphans.get(i), orphans.subList(Math.max(0, i - window), i), layer);
             }
         }
+        elements.remove(element);
         if (element == entry) {
             entry = null;
-            remaining.forEach(this::adopt);
+            elements.asList().forEach(this::adopt);
         }
     }
 
     /** Links an element to the nearest candidate. Only a link that may be the sole path can exceed the capacity. */
     private void reconnect(Element orphan, List<Element> candidates, int layer) {
-        Set<Element> linked = new HashSet<>(orphan.layers[layer].targets());
-        int limit = Collections.disjoint(linked, candidates) ? 2 * capacity(layer) : capacity(layer) / 2;
-        if (linked.size() >= limit) {
+        Links links = orphan.layers[layer];
+        markTargets(links);
+        boolean hasPath = candidates.stream().anyMatch(candidate -> marks.contains(candidate.index));
+        int limit = hasPath ? capacity(layer) / 2 : 2 * capacity(layer);
+        if (links.size() >= limit) {
             return;
         }
+        Vector.Probe probe = orphan.vector.probe();
         candidates.stream()
-                .filter(candidate -> !linked.contains(candidate)
+                .filter(candidate -> !marks.contains(candidate.index)
                         && candidate.layers[layer].size() < Math.max(limit, capacity(layer)))
-                .map(candidate -> new Neighbor(candidate, space.distance(orphan.vector, candidate.vector)))
-                .min(Comparator.naturalOrder())
-                .ifPresent(nearest -> link(orphan, nearest.element(), layer));
+                .mapToLong(candidate -> Neighbor.rank(candidate.index, probe.distanceTo(candidate.vector)))
+                .min()
+                .ifPresent(nearest -> link(orphan, Neighbor.of(nearest, elements), layer));
     }
 }

@@ -9,7 +9,6 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.Bytes;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** {@code VRANGE} and {@code VRANDMEMBER}. */
@@ -71,7 +70,7 @@ final class Listings {
         if (set == null) {
             return single ? reply.nullBulk() : reply.array(0);
         }
-        List<Element> elements = set.elements();
+        Elements elements = set.elements();
         if (single) {
             return randomName(call, elements);
         }
@@ -86,12 +85,12 @@ final class Listings {
         return reply.done();
     }
 
-    private static CallOutcome randomName(Call call, List<Element> elements) {
+    private static CallOutcome randomName(Call call, Elements elements) {
         return call.reply().bulk(Bytes.latin1(elements.get(call.random().nextInt(elements.size())).name));
     }
 
     /** Runs the first steps of a Fisher-Yates shuffle, and stores only the positions that it changes. */
-    private static CallOutcome distinctNames(Call call, List<Element> elements, int count) {
+    private static CallOutcome distinctNames(Call call, Elements elements, int count) {
         call.reserveMemory((long) count * BYTES_PER_SAMPLE);
         Map<Integer, Element> moved = new HashMap<>();
         call.reply().array(count);

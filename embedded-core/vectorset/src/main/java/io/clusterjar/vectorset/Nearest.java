@@ -1,35 +1,52 @@
 package io.clusterjar.vectorset;
 
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.PriorityQueue;
 
-/** Keeps the nearest of the neighbours that it is offered. */
+/** Keeps the nearest neighbours of a search, each as its {@link Neighbor#rank}. */
 final class Nearest {
     private final int count;
-    private final PriorityQueue<Neighbor> farthestFirst = new PriorityQueue<>(Comparator.reverseOrder());
+
+    /** The complements of the ranks, so that the head is the farthest neighbour. */
+    private final LongHeap complements = new LongHeap();
+
+    /** The rank of the farthest neighbour, once there are enough. */
+    private long limit = Long.MAX_VALUE;
 
     Nearest(int count) {
         this.count = count;
     }
 
+    boolean isFull() {
+        return complements.size() == count;
+    }
+
     /** Returns true if enough nearer neighbours are known. */
-    boolean excludes(Neighbor neighbor) {
-        return farthestFirst.size() == count && neighbor.compareTo(farthestFirst.element()) > 0;
+    boolean excludes(long rank) {
+        return rank > limit;
     }
 
-    /** Returns true if the neighbour is kept. */
-    boolean offer(Neighbor neighbor) {
-        if (excludes(neighbor)) {
-            return false;
+    /** Adds a neighbour that is not {@linkplain #excludes excluded}. */
+    void add(long rank) {
+        if (isFull()) {
+            complements.replaceHead(~rank);
+        } else {
+            complements.add(~rank);
         }
-        if (farthestFirst.size() == count) {
-            farthestFirst.remove();
+        if (isFull()) {
+            limit = ~complements.head();
         }
-        return farthestFirst.add(neighbor);
     }
 
-    List<Neighbor> sorted() {
-        return farthestFirst.stream().sorted().toList();
+    /** Returns the neighbours from the nearest. */
+    List<Neighbor> sorted(Elements elements) {
+        long[] farthestFirst = complements.toArray();
+        Arrays.sort(farthestFirst);
+        List<Neighbor> sorted = new ArrayList<>(farthestFirst.length);
+        for (int i = farthestFirst.length - 1; i >= 0; i--) {
+            sorted.add(Neighbor.of(~farthestFirst[i], elements));
+        }
+        return sorted;
     }
 }

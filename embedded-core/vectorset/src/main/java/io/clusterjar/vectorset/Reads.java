@@ -7,6 +7,7 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that describe a set or one element. */
@@ -68,7 +69,7 @@ final class Reads {
         boolean hasRange = quantization == Quantization.Q8;
         reply.array(hasRange ? 4 : 3);
         reply.status(quantization.label());
-        reply.bulk(vector.data);
+        reply.bulk(vector.bytes());
         reply.dbl(vector.norm);
         return hasRange ? reply.dbl(vector.range) : reply.done();
     }
@@ -85,9 +86,10 @@ final class Reads {
         if (set == null || element == null) {
             return reply.nullBulk();
         }
+        Vector.Probe probe = element.vector.probe();
         reply.array(element.layers.length);
         for (int layer = element.level(); layer >= 0; layer--) {
-            List<Element> targets = element.layers[layer].targets();
+            List<Element> targets = set.graph().neighbors(element, layer);
             if (withScores) {
                 reply.map(targets.size());
             } else {
@@ -96,14 +98,14 @@ final class Reads {
             for (Element target : targets) {
                 reply.bulk(Bytes.latin1(target.name));
                 if (withScores) {
-                    Replies.score(reply, set.space().distance(element.vector, target.vector));
+                    Replies.score(reply, probe.distanceTo(target.vector));
                 }
             }
         }
         return reply.done();
     }
 
-    static CallOutcome info(Call call) {
+    static CallOutcome info(Call call, LongSupplier nextUid) {
         VectorSet set = call.read(1, VectorSet.class);
         Reply reply = call.reply();
         if (set == null) {
@@ -119,12 +121,12 @@ final class Reads {
         field(reply, "size", set.size());
         field(reply, "max-level", set.graph().maxLevel());
         field(reply, "attributes-count", set.attributesCount());
-        field(reply, "vset-uid", 0); // Redis' threads identify a set by this number.
-        field(reply, "hnsw-max-node-uid", set.size()); // The elements are numbered from 1 without gaps.
+        field(reply, "vset-uid", set.uid(nextUid));
+        field(reply, "hnsw-max-node-uid", set.additions());
         return reply.done();
     }
 
-    private static void field(Reply reply, String name, int value) {
+    private static void field(Reply reply, String name, long value) {
         reply.status(name);
         reply.integer(value);
     }

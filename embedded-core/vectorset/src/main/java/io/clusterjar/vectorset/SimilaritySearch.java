@@ -9,15 +9,28 @@ import io.clusterjar.vectorset.filter.Filter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One {@code VSIM}. It compares every element, so the options for effort and threads cannot improve its result. */
+/**
+ * One {@code VSIM}. An exact search compares every element, so {@code EF} and {@code FILTER-EF} cannot improve its
+ * result. An approximate search follows the links of the {@link Graph}.
+ */
 final class SimilaritySearch {
     private static final int DEFAULT_COUNT = 10;
-    private static final int BYTES_PER_RESULT = 40;
+    private static final int DEFAULT_EFFORT = 100;
+    private static final int DEFAULT_FILTER_EFFORT_PER_RESULT = 100;
+    private static final int BYTES_PER_RESULT = 56;
+    private static final int BYTES_PER_CANDIDATE = 24;
     private static final String INVALID_EPSILON = "ERR invalid EPSILON";
 
     private final Call call;
     private final Arguments arguments;
+    private boolean approximate;
     private long count = DEFAULT_COUNT;
+
+    /** The number of results that an approximate search collects before it keeps the best. */
+    private int effort = DEFAULT_EFFORT;
+
+    /** The value of {@code FILTER-EF}, or 0. */
+    private long filterEffort;
 
     /** The largest difference between a score and 1. */
     private double epsilon = Double.POSITIVE_INFINITY;
@@ -26,8 +39,9 @@ final class SimilaritySearch {
     private boolean withAttributes;
     private @Nullable Filter filter;
 
-    SimilaritySearch(Call call) {
+    SimilaritySearch(Call call, boolean approximate) {
         this.call = call;
+        this.approximate = approximate;
         arguments = new Arguments(call.args());
     }
 
@@ -40,7 +54,8 @@ final class SimilaritySearch {
         while (arguments.hasNext()) {
             parseOption();
         }
-        return reply(search(set, query));
+        int wanted = (int) Math.min(count, set.size());
+        return reply(approximate ? searchGraph(set, query.probe(), wanted) : scan(set, query.probe(), wanted));
     }
 
     private float[] parseQuery(VectorSet set) {
@@ -77,28 +92,57 @@ final class SimilaritySearch {
         } else if (arguments.option("filter")) {
             filter = Filter.parse(call.args(), arguments.next());
         } else if (arguments.option("ef")) {
-            arguments.effort();
+            effort = arguments.effort();
         } else if (arguments.option("filter-ef")) {
-            arguments.integer(1, Long.MAX_VALUE, "ERR invalid FILTER-EF");
-        } else if (!arguments.flag("truth") && !arguments.flag("nothread")) {
+            filterEffort = arguments.integer(1, Long.MAX_VALUE, "ERR invalid FILTER-EF");
+        } else if (arguments.flag("truth")) {
+            approximate = false;
+        } else if (!arguments.flag("nothread")) {
             throw new CommandError("ERR syntax error in VSIM command");
         }
     }
 
-    private List<Neighbor> search(VectorSet set, Vector query) {
-        int wanted = (int) Math.min(count, set.size());
+    private List<Neighbor> scan(VectorSet set, Vector.Probe query, int wanted) {
         call.reserveMemory((long) wanted * BYTES_PER_RESULT);
+        Elements elements = set.elements();
         Nearest nearest = new Nearest(wanted);
-        for (Element element : set.elements()) {
-            Neighbor neighbor = new Neighbor(element, set.space().distance(query, element.vector));
-            if (neighbor.distance() / 2.0 > epsilon || nearest.excludes(neighbor)) {
-                continue;
-            }
-            if (filter == null || filter.matches(element.attributes)) {
-                nearest.offer(neighbor);
+        for (int index = 0; index < elements.size(); index++) {
+            float distance = query.distanceTo(elements.vector(index));
+            long rank = Neighbor.rank(index, distance);
+            if (!exceedsEpsilon(distance) && !nearest.excludes(rank) && matches(elements, index)) {
+                nearest.add(rank);
             }
         }
-        return nearest.sorted();
+        return nearest.sorted(elements);
+    }
+
+    private List<Neighbor> searchGraph(VectorSet set, Vector.Probe query, int wanted) {
+        int collected = Math.min(Math.max(effort, wanted), set.size());
+        long candidates = filter == null ? collected : set.size();
+        call.reserveMemory((long) collected * BYTES_PER_RESULT + candidates * BYTES_PER_CANDIDATE);
+        List<Neighbor> found =
+                set.graph().search(query, collected, index -> matches(set.elements(), index), maxExpansions());
+        return found.stream()
+                .filter(neighbor -> !exceedsEpsilon(neighbor.distance()))
+                .limit(wanted)
+                .toList();
+    }
+
+    /** Returns the limit of {@code FILTER-EF}. As in Redis, reaching the first element counts as one step. */
+    private long maxExpansions() {
+        if (filter == null) {
+            return Long.MAX_VALUE;
+        }
+        long byDefault = Math.min(count, Integer.MAX_VALUE) * DEFAULT_FILTER_EFFORT_PER_RESULT;
+        return (filterEffort == 0 ? byDefault : filterEffort) - 1;
+    }
+
+    private boolean exceedsEpsilon(float distance) {
+        return distance / 2.0 > epsilon;
+    }
+
+    private boolean matches(Elements elements, int index) {
+        return filter == null || filter.matches(elements.get(index).attributes);
     }
 
     private CallOutcome reply(List<Neighbor> results) {

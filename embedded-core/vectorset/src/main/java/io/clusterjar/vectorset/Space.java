@@ -3,13 +3,11 @@ package io.clusterjar.vectorset;
 import io.clusterjar.engine.util.Bytes;
 
 /**
- * Encodes and compares the vectors of one set. Rounding is visible in replies, so the order of the float operations
+ * Encodes and decodes the vectors of one set. Rounding is visible in replies, so the order of the float operations
  * matters: it reproduces Redis' results wherever Redis uses no SIMD instructions.
  */
 record Space(int dimensions, Quantization quantization) {
     static final int MAX_DIMENSIONS = 65_536;
-
-    private static final int Q8_STEPS = 127;
 
     /** The number of products that are added before they join a running sum. */
     private static final int GROUP = 4;
@@ -29,7 +27,7 @@ record Space(int dimensions, Quantization quantization) {
             unit[i] = values[i] / norm;
         }
         float range = quantization == Quantization.Q8 ? range(unit) : 0;
-        float scale = range == 0 ? 0 : Q8_STEPS / range;
+        float scale = range == 0 ? 0 : ByteVector.STEPS / range;
         byte[] data = new byte[vectorBytes()];
         for (int i = 0; i < dimensions; i++) {
             switch (quantization) {
@@ -38,7 +36,16 @@ record Space(int dimensions, Quantization quantization) {
                 case BIN -> data[i / Byte.SIZE] |= (byte) (unit[i] > 0 ? 1 << (i % Byte.SIZE) : 0);
             }
         }
-        return new Vector(data, norm, range);
+        return vectorOf(data, norm, range);
+    }
+
+    /** Creates a vector from {@link #vectorBytes} bytes in the format of the quantization. */
+    Vector vectorOf(byte[] data, float norm, float range) {
+        return switch (quantization) {
+            case NOQUANT -> new FloatVector(data, norm, range);
+            case Q8 -> new ByteVector(data, norm, range);
+            case BIN -> new BitVector(data, dimensions, norm, range);
+        };
     }
 
     /** Returns the Euclidean length, or 1 instead of 0. */
@@ -70,62 +77,16 @@ record Space(int dimensions, Quantization quantization) {
 
     /** Approximates the original values. A binary vector has only 1 and -1. */
     float[] decode(Vector vector) {
+        byte[] data = vector.bytes();
         float[] values = new float[dimensions];
         for (int i = 0; i < dimensions; i++) {
             values[i] = switch (quantization) {
-                case NOQUANT -> floatAt(vector.data, i) * vector.norm;
-                case Q8 -> vector.data[i] * vector.range / Q8_STEPS * vector.norm;
-                case BIN -> (vector.data[i / Byte.SIZE] >> (i % Byte.SIZE) & 1) == 0 ? -1 : 1;
+                case NOQUANT -> floatAt(data, i) * vector.norm;
+                case Q8 -> data[i] * vector.range / ByteVector.STEPS * vector.norm;
+                case BIN -> (data[i / Byte.SIZE] >> (i % Byte.SIZE) & 1) == 0 ? -1 : 1;
             };
         }
         return values;
-    }
-
-    /** Returns the cosine distance, from 0 for the same direction to 2 for the opposite one. */
-    float distance(Vector a, Vector b) {
-        return switch (quantization) {
-            case NOQUANT -> 1 - floatProduct(a.data, b.data);
-            case Q8 -> 1 - byteProduct(a, b);
-            case BIN -> differingBits(a.data, b.data) * 2f / dimensions;
-        };
-    }
-
-    private float floatProduct(byte[] a, byte[] b) {
-        float even = 0;
-        float odd = 0;
-        int i = 0;
-        for (; i + 2 * GROUP <= dimensions; i += 2 * GROUP) {
-            even += groupProduct(a, b, i);
-            odd += groupProduct(a, b, i + GROUP);
-        }
-        for (; i < dimensions; i++) {
-            even += floatAt(a, i) * floatAt(b, i);
-        }
-        return even + odd;
-    }
-
-    private static float groupProduct(byte[] a, byte[] b, int i) {
-        return floatAt(a, i) * floatAt(b, i)
-                + floatAt(a, i + 1) * floatAt(b, i + 1)
-                + floatAt(a, i + 2) * floatAt(b, i + 2)
-                + floatAt(a, i + 3) * floatAt(b, i + 3);
-    }
-
-    private static float byteProduct(Vector a, Vector b) {
-        int sum = 0;
-        for (int i = 0; i < a.data.length; i++) {
-            sum += a.data[i] * b.data[i];
-        }
-        float scale = (a.range / Q8_STEPS) * (b.range / Q8_STEPS);
-        return Math.max(-1, Math.min(1, sum * scale));
-    }
-
-    private static int differingBits(byte[] a, byte[] b) {
-        int count = 0;
-        for (int i = 0; i < a.length; i += Long.BYTES) {
-            count += Long.bitCount(Bytes.longLe(a, i) ^ Bytes.longLe(b, i));
-        }
-        return count;
     }
 
     static float floatAt(byte[] floats, int index) {

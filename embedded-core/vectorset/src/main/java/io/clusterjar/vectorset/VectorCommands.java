@@ -4,9 +4,16 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandGroup;
+import io.clusterjar.engine.config.ModuleParameter;
+import io.clusterjar.engine.module.ModuleContext;
+import io.clusterjar.engine.module.ModuleInstance;
+import java.util.List;
 
-/** Dispatches the vector set commands. */
-final class VectorCommands implements CommandGroup {
+/** Dispatches the vector set commands of one node, and numbers its sets. */
+final class VectorCommands implements ModuleInstance, CommandGroup {
+    /** Makes {@code VSIM} search the graph, as Redis does. Redis has no such parameter. */
+    static final ModuleParameter APPROXIMATE_SEARCH = ModuleParameter.flag("vectorset-approximate-search", false);
+
     private enum Command implements CommandDefinition {
         VADD,
         VCARD,
@@ -23,6 +30,27 @@ final class VectorCommands implements CommandGroup {
         VSIM
     }
 
+    private final ModuleContext context;
+    private long uids;
+
+    VectorCommands(ModuleContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public List<CommandGroup> commands() {
+        return List.of(this);
+    }
+
+    @Override
+    public void reset() {
+        uids = 0;
+    }
+
+    private long nextUid() {
+        return uids++;
+    }
+
     @Override
     public CommandDefinition[] definitions() {
         return Command.values();
@@ -31,19 +59,19 @@ final class VectorCommands implements CommandGroup {
     @Override
     public CallOutcome run(CommandDefinition definition, Call call) {
         return switch ((Command) definition) {
-            case VADD -> new Addition(call).run();
+            case VADD -> new Addition(call, this::nextUid).run();
             case VCARD -> Reads.size(call);
             case VDIM -> Reads.dimensions(call);
             case VEMB -> Reads.vector(call);
             case VGETATTR -> Reads.attributes(call);
-            case VINFO -> Reads.info(call);
+            case VINFO -> Reads.info(call, this::nextUid);
             case VISMEMBER -> Replies.bool(call, Reads.element(call) != null);
             case VLINKS -> Reads.links(call);
             case VRANDMEMBER -> Listings.random(call);
             case VRANGE -> Listings.range(call);
             case VREM -> Writes.remove(call);
             case VSETATTR -> Writes.setAttributes(call);
-            case VSIM -> new SimilaritySearch(call).run();
+            case VSIM -> new SimilaritySearch(call, context.config().modules().flag(APPROXIMATE_SEARCH)).run();
         };
     }
 }

@@ -4,11 +4,10 @@ import io.clusterjar.engine.store.ModuleOutput;
 import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.util.Bytes;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The value of a vector set key: named vectors with attributes. */
@@ -19,20 +18,23 @@ final class VectorSet extends ModuleValue {
     private static final int SET_BYTES = 200;
     private static final int ELEMENT_BYTES = 200;
     private static final int LAYER_BYTES = 88;
-    private static final int BYTES_PER_CHOSEN_LINK = 8;
+    private static final int BYTES_PER_CHOSEN_LINK = 16;
+    private static final long NO_UID = -1;
 
     private final Space space;
     private final @Nullable Projection projection;
     private final Graph graph;
-    private final List<Element> elements = new ArrayList<>();
+    private final Elements elements = new Elements();
     private final NavigableMap<String, Element> byName = new TreeMap<>();
     private int attributesCount;
     private long memoryBytes;
+    private long uid = NO_UID;
+    private long additions;
 
     VectorSet(Space space, int linksPerLayer, @Nullable Projection projection) {
         this.space = space;
         this.projection = projection;
-        graph = new Graph(space, linksPerLayer);
+        graph = new Graph(space, linksPerLayer, elements);
         memoryBytes = SET_BYTES + (projection == null ? 0L : projection.matrix().length);
     }
 
@@ -49,9 +51,21 @@ final class VectorSet extends ModuleValue {
         return graph;
     }
 
-    /** Returns the elements in the order of insertion, except that the last one fills the gap of a removed one. */
-    List<Element> elements() {
-        return Collections.unmodifiableList(elements);
+    /** Returns the number of the set on its node. It is not stored, so a loaded set takes one at the first call. */
+    long uid(LongSupplier nextUid) {
+        if (uid == NO_UID) {
+            uid = nextUid.getAsLong();
+        }
+        return uid;
+    }
+
+    /** Returns the number of elements that were loaded, added or replaced. */
+    long additions() {
+        return additions;
+    }
+
+    Elements elements() {
+        return elements;
     }
 
     NavigableMap<String, Element> byName() {
@@ -74,21 +88,16 @@ final class VectorSet extends ModuleValue {
 
     /** Adds an element with a new name. The caller passes it to the {@link #graph}. */
     void add(Element element) {
-        element.index = elements.size();
+        additions++;
         elements.add(element);
         byName.put(element.name, element);
         account(element, 1);
     }
 
     void remove(Element element) {
-        Element last = elements.remove(elements.size() - 1);
-        if (last != element) {
-            last.index = element.index;
-            elements.set(last.index, last);
-        }
         byName.remove(element.name);
         account(element, -1);
-        graph.remove(element, elements);
+        graph.remove(element);
     }
 
     void setAttributes(Element element, byte[] attributes) {
@@ -125,7 +134,7 @@ final class VectorSet extends ModuleValue {
         for (Element element : byName.values()) {
             out.string(Bytes.latin1(element.name));
             out.string(element.attributes);
-            out.string(element.vector.data);
+            out.string(element.vector.bytes());
             out.unsigned(VectorSetType.scaleOf(element.vector));
         }
     }

@@ -67,11 +67,13 @@ final class VectorSetLoader {
         }
         for (Saved saved : oldestFirst) {
             require(set.find(saved.element.name) == null, "a duplicate element");
+            set.add(saved.element);
+            set.graph().adopt(saved.element);
+        }
+        for (Saved saved : oldestFirst) {
             for (int layer = 0; layer < saved.links.length; layer++) {
                 resolve(saved, layer);
             }
-            set.add(saved.element);
-            set.graph().adopt(saved.element);
         }
         return set;
     }
@@ -107,8 +109,8 @@ final class VectorSetLoader {
         }
         require(unread == 0, "a wrong number of fields");
         long scale = in.unsigned();
-        Element element = new Element(
-                Bytes.text(name), new Vector(data, Float.intBitsToFloat((int) scale), highFloat(scale)), level);
+        Vector vector = set.space().vectorOf(data, Float.intBitsToFloat((int) scale), highFloat(scale));
+        Element element = new Element(Bytes.text(name), vector, level);
         element.attributes = attributes;
         return new Saved(element, id, links, farthest);
     }
@@ -124,7 +126,7 @@ final class VectorSetLoader {
             if (target == null || id == saved.id || !target.linksTo(saved.id, layer)) {
                 throw in.corrupt("the vector set has a link without a reverse link");
             }
-            links.add(target.element);
+            links.add(target.element.index, Links.UNKNOWN_DISTANCE);
         }
         if (links.size() > 0) {
             long farthest = saved.farthest[layer];

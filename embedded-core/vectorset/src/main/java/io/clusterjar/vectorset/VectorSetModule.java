@@ -1,12 +1,13 @@
 package io.clusterjar.vectorset;
 
+import io.clusterjar.engine.config.ModuleParameter;
 import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.module.ModuleInstance;
 import io.clusterjar.engine.module.ServerModule;
 import io.clusterjar.engine.store.ModuleType;
 import java.util.List;
 
-/** The service of the vector set module. It has no state besides its keys. */
+/** The service of the vector set module. */
 public final class VectorSetModule implements ServerModule {
     /** Creates the service. Only {@link java.util.ServiceLoader} calls it. */
     public VectorSetModule() {}
@@ -32,12 +33,17 @@ public final class VectorSetModule implements ServerModule {
     }
 
     @Override
+    public List<ModuleParameter> parameters() {
+        return List.of(VectorCommands.APPROXIMATE_SEARCH);
+    }
+
+    @Override
     public List<ModuleType> types() {
         return List.of(VectorSetType.INSTANCE);
     }
 
     @Override
     public ModuleInstance start(ModuleContext context) {
-        return () -> List.of(new VectorCommands());
+        return new VectorCommands(context);
     }
 }

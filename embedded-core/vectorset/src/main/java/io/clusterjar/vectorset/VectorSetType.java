@@ -5,7 +5,6 @@ import io.clusterjar.engine.store.ModuleOutput;
 import io.clusterjar.engine.store.ModuleType;
 import io.clusterjar.engine.store.ModuleValue;
 import io.clusterjar.engine.util.Bytes;
-import java.util.List;
 
 /**
  * The RDB encoding of Redis' vector sets. Each field is an unsigned integer or a string.
@@ -49,7 +48,7 @@ final class VectorSetType extends ModuleType {
 
     static void save(VectorSet set, ModuleOutput out) {
         saveHeader(set, out);
-        List<Element> elements = set.elements();
+        Elements elements = set.elements();
         for (int i = elements.size() - 1; i >= 0; i--) {
             saveElement(set, elements.get(i), out);
         }
@@ -73,7 +72,7 @@ final class VectorSetType extends ModuleType {
         if (set.attributesCount() > 0) {
             out.string(element.attributes);
         }
-        out.string(element.vector.data);
+        out.string(element.vector.bytes());
         long fields = ELEMENT_FIELDS;
         for (Links links : element.layers) {
             fields += LAYER_FIELDS + links.size();
@@ -85,14 +84,11 @@ final class VectorSetType extends ModuleType {
             Links links = element.layers[layer];
             out.unsigned(links.size());
             out.unsigned(Math.max(links.size(), set.graph().capacity(layer)));
-            for (Element target : links.targets()) {
-                out.unsigned(target.index + 1L);
+            for (int i = 0; i < links.size(); i++) {
+                out.unsigned(links.target(i) + 1L);
             }
-            Neighbor farthest = links.farthest(set.space(), element);
-            out.unsigned(
-                    farthest == null
-                            ? 0
-                            : pair(farthest.distance(), links.targets().indexOf(farthest.element())));
+            Neighbor farthest = set.graph().farthest(element, layer);
+            out.unsigned(farthest == null ? 0 : pair(farthest.distance(), links.positionOf(farthest.element().index)));
         }
         out.unsigned(scaleOf(element.vector));
     }

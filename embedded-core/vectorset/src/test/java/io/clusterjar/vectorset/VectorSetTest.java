@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -91,6 +92,47 @@ class VectorSetTest {
         assertThat(String.valueOf(run("VINFO counted"))).contains("size, 2,", "attributes-count, 1,");
         assertThat(run("VGETATTR counted a")).isEqualTo("{}");
         assertThat(run("VGETATTR counted b")).isNull();
+    }
+
+    @Test
+    void shouldNumberEachNewSet() {
+        run("VADD first VALUES 1 1 a");
+        long first = info("first", "vset-uid");
+        assertThatThrownBy(() -> run("VADD refused VALUES 1 1 a UNKNOWN")).hasMessageContaining("invalid option");
+        run("VADD second VALUES 1 1 a");
+        run("VADD third VALUES 1 1 a");
+        run("VADD first VALUES 1 1 b");
+        client.executeBytes(Bytes.latin1("RESTORE"), Bytes.latin1("fourth"), Bytes.decimal(0), dump(client, "first"));
+        run("RENAME first renamed");
+
+        assertThat(Stream.of("third", "fourth", "fourth", "second", "renamed").map(key -> info(key, "vset-uid")))
+                .containsExactly(first + 2, first + 3, first + 3, first + 1, first);
+    }
+
+    @Test
+    void shouldNumberSetsFromZeroAfterAReset() {
+        try (EmbeddedRedis other =
+                EmbeddedRedis.builder().modules(RedisModule.VECTOR_SET).start()) {
+            other.node(0).client().execute("VADD", "before", "VALUES", "1", "1", "a");
+            other.reset();
+            LocalClient later = other.node(0).client();
+            later.execute("VADD", "after", "VALUES", "1", "1", "a");
+
+            assertThat(String.valueOf(later.execute("VINFO", "after"))).contains("vset-uid, 0,");
+        }
+    }
+
+    @Test
+    void shouldCountAnIdForEachAdditionAndUpdate() {
+        List.of("a", "b", "c", "a").forEach(name -> run("VADD ids VALUES 1 1 " + name));
+        run("VREM ids b");
+
+        assertThat(info("ids", "hnsw-max-node-uid")).isEqualTo(4);
+    }
+
+    private long info(String key, String field) {
+        List<?> info = (List<?>) run("VINFO " + key);
+        return (Long) info.get(info.indexOf(field) + 1);
     }
 
     @Test

@@ -29,6 +29,7 @@ class VectorSetFuzzTest {
     private static final int DIMENSIONS = 24;
     private static final int ELEMENTS = 1_200;
     private static final int QUERIES = 40;
+    private static final String SEARCH_THE_GRAPH = "CONFIG SET vectorset-approximate-search yes";
 
     private final RealRedis redis;
     private final SplittableRandom random = new SplittableRandom(1);
@@ -67,6 +68,7 @@ class VectorSetFuzzTest {
         try (EmbeddedRedis embedded = start(0);
                 PipelinedClient ours = new PipelinedClient(embedded.port());
                 PipelinedClient real = new PipelinedClient(redis.port())) {
+            ours.call(SEARCH_THE_GRAPH);
             change(ours, 0, quantization, clusters);
             transfer(ours, real);
             assertRecall(real, clusters);
@@ -75,9 +77,44 @@ class VectorSetFuzzTest {
             assertRecall(real, clusters);
 
             transfer(real, ours);
+            assertRecall(ours, clusters);
+
             change(ours, 2 * ELEMENTS, quantization, clusters);
+            assertRecall(ours, clusters);
+
             transfer(ours, real);
             assertRecall(real, clusters);
+        }
+    }
+
+    /** Redis' levels are random, so this searches the graph of clusterjar, which is the same in each run. */
+    @Test
+    void shouldFindWhatRedisFindsWhenBothSearchTheSameGraph() {
+        try (EmbeddedRedis embedded = start(0);
+                PipelinedClient ours = new PipelinedClient(embedded.port());
+                PipelinedClient real = new PipelinedClient(redis.port())) {
+            ours.call(SEARCH_THE_GRAPH);
+            for (int i = 0; i < ELEMENTS; i++) {
+                ours.call("VADD k " + vector(1) + " e" + i + " NOQUANT M 4 EF 20 SETATTR {\"n\":" + i + "}");
+            }
+            transfer(ours, real);
+            for (String options : List.of(
+                    "NOTHREAD",
+                    "EF 1",
+                    "EF 1 COUNT 1",
+                    "EF 30 EPSILON 0.26",
+                    "EF 1 FILTER-EF 1",
+                    "EF 1 TRUTH",
+                    "FILTER .n>=0 FILTER-EF 1",
+                    "FILTER .n%3==0 FILTER-EF 2",
+                    "FILTER .n%3==0 FILTER-EF 20",
+                    "FILTER .n%3==0 FILTER-EF 1 TRUTH",
+                    "FILTER .n%400==0 COUNT 1")) {
+                for (int i = 0; i < QUERIES; i++) {
+                    String query = "VSIM k " + vector(1) + " " + options;
+                    assertThat(Bytes.text(ours.call(query))).as(query).isEqualTo(Bytes.text(real.call(query)));
+                }
+            }
         }
     }
 
@@ -110,14 +147,14 @@ class VectorSetFuzzTest {
         assertThat(VectorSetDifferences.sameContent(from, key, to, key)).isTrue();
     }
 
-    /** Checks that Redis' graph search finds 95% of the ten best scores. Scores, unlike names, are the same in a tie. */
-    private void assertRecall(PipelinedClient real, int clusters) {
+    /** Checks that a graph search finds 95% of the ten best scores. Scores, unlike names, are the same in a tie. */
+    private void assertRecall(PipelinedClient client, int clusters) {
         int found = 0;
         for (int i = 0; i < QUERIES; i++) {
             String query = "VSIM k " + vector(clusters) + " WITHSCORES";
-            List<Double> exact = scores(real.call(query + " TRUTH"));
+            List<Double> exact = scores(client.call(query + " TRUTH"));
             double tenth = exact.get(9);
-            found += (int) scores(real.call(query)).stream()
+            found += (int) scores(client.call(query)).stream()
                     .filter(score -> score >= tenth)
                     .count();
         }

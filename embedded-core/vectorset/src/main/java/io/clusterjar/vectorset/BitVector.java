@@ -1,0 +1,43 @@
+package io.clusterjar.vectorset;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/** A {@link Quantization#BIN} vector. */
+final class BitVector extends Vector {
+    private final int dimensions;
+    private final long[] words;
+
+    BitVector(byte[] bytes, int dimensions, float norm, float range) {
+        super(norm, range);
+        this.dimensions = dimensions;
+        words = new long[bytes.length / Long.BYTES];
+        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().get(words);
+    }
+
+    @Override
+    byte[] bytes() {
+        ByteBuffer bytes = ByteBuffer.allocate(words.length * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.asLongBuffer().put(words);
+        return bytes.array();
+    }
+
+    @Override
+    Probe probe() {
+        return other -> differingBits(words, ((BitVector) other).words) * 2f / dimensions;
+    }
+
+    private static int differingBits(long[] a, long[] b) {
+        int count = 0;
+        for (int i = 0; i < a.length; i++) {
+            count += Long.bitCount(a[i] ^ b[i]);
+        }
+        return count;
+    }
+
+    /** Reads both ends, which covers the usual sizes. */
+    @Override
+    int preload() {
+        return (int) (words[0] | words[words.length - 1]);
+    }
+}

@@ -1,0 +1,33 @@
+package io.clusterjar.vectorset;
+
+import java.util.Arrays;
+
+/** A reusable set of element indexes. Clearing it starts a new epoch, and so rarely writes to the array. */
+final class Marks {
+    /** The epoch in which each index was last added, or 0. */
+    private byte[] epochs = {};
+
+    private byte epoch;
+
+    /** Empties the set, and makes room for the indexes below {@code size}. */
+    void clear(int size) {
+        if (epochs.length < size) {
+            epochs = new byte[size + size / 2];
+        }
+        if (++epoch == 0) {
+            Arrays.fill(epochs, (byte) 0);
+            epoch = 1;
+        }
+    }
+
+    /** Returns true if the index is new. */
+    boolean add(int index) {
+        boolean added = epochs[index] != epoch;
+        epochs[index] = epoch;
+        return added;
+    }
+
+    boolean contains(int index) {
+        return epochs[index] == epoch;
+    }
+}
