@@ -747,6 +747,15 @@ public final class ServerConfig {
         return reasons;
     }
 
+    /** Returns each {@linkplain ModuleSettings#skipped() skipped} module and argument as {@code text (reason)}. */
+    public List<String> skippedModuleDirectives() {
+        return modules == null
+                ? List.of()
+                : modules.skipped().entrySet().stream()
+                        .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
+                        .toList();
+    }
+
     /** Rejects a non-default value of an unsupported parameter. */
     private void requireSupported(ConfigKey key, boolean isDefault) {
         String reason = isDefault || lenient ? null : UnsupportedParameters.rejectionReason(key);
