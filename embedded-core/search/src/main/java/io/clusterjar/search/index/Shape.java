@@ -38,10 +38,6 @@ public final class Shape {
         return parse(wkt, field.has(FieldOption.FLAT));
     }
 
-    static Shape parse(String wkt) {
-        return parse(wkt, true);
-    }
-
     static Shape parse(String wkt, boolean isFlat) {
         int open = wkt.indexOf('(');
         String kind = open < 0 ? "" : wkt.substring(0, open).strip();
