@@ -24,10 +24,7 @@ record ShardedSearch(SearchCommands commands, Indexes indexes) implements Sharde
 
     @Override
     public CallOutcome step(Call call, Shards.Step step) {
-        return reply(call, commands.shard(call, commands.parse(call.args()), step::includes));
-    }
-
-    static CallOutcome reply(Call call, ShardHits hits) {
+        ShardHits hits = commands.shard(call, commands.parse(call.args()), step::includes);
         StepWriter out = new StepWriter(call.reply());
         write(out, hits);
         return out.finish();
@@ -39,10 +36,19 @@ record ShardedSearch(SearchCommands commands, Indexes indexes) implements Sharde
         out.texts(hits.leadingFields());
         out.list(hits.hits(), hit -> write(out, hit));
         out.texts(hits.warnings());
+        out.integer(hits.isPartial() ? 1 : 0);
+        out.number(hits.scoreDivisor());
     }
 
     static ShardHits read(StepReader in) {
-        return new ShardHits(in.integer(), in.integer(), in.texts(), in.list(() -> readHit(in)), in.texts());
+        return new ShardHits(
+                in.integer(),
+                in.integer(),
+                in.texts(),
+                in.list(() -> readHit(in)),
+                in.texts(),
+                in.integer() != 0,
+                in.number());
     }
 
     private static void write(StepWriter out, Hit hit) {

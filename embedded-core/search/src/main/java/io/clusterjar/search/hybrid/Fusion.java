@@ -2,13 +2,22 @@ package io.clusterjar.search.hybrid;
 
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.search.schema.Arguments;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code COMBINE} clause: how a document's places in the two rankings become one score. */
 final class Fusion {
     /** The largest {@code WINDOW}. */
     static final int MAX_WINDOW = 10_000;
+
+    /** Subtracting from 0 makes both zeros equal, and keeps NaN last. */
+    private static final Comparator<Scores> ORDER = Comparator.<Scores>comparingDouble(scores -> 0 - scores.fused())
+            .thenComparingInt(scores -> scores.document().documentId())
+            .thenComparing(scores -> scores.document().key());
 
     private boolean isLinear;
     private double constant = 60;
@@ -45,11 +54,11 @@ final class Fusion {
             } else if (options.accept(HybridRequest.YIELD)) {
                 scoreName = options.next(HybridRequest.YIELD);
             } else if (isLinear && options.accept("ALPHA")) {
-                textWeight = options.nextDouble("ALPHA");
+                textWeight = finite(options, "ALPHA");
             } else if (isLinear && options.accept("BETA")) {
-                vectorWeight = options.nextDouble("BETA");
+                vectorWeight = finite(options, "BETA");
             } else if (!isLinear && options.accept("CONSTANT")) {
-                constant = options.nextDouble("CONSTANT");
+                constant = finite(options, "CONSTANT");
                 if (constant < 0) {
                     throw Arguments.bad("CONSTANT", Arguments.OUT_OF_BOUNDS);
                 }
@@ -59,13 +68,36 @@ final class Fusion {
         }
     }
 
-    /** Returns what a place in the text ranking adds to the score. Ranks start at 1. */
-    double ofText(int rank, double score) {
-        return isLinear ? textWeight * score : 1 / (constant + rank);
+    static double finite(Arguments options, String name) {
+        double value = options.nextDouble(name);
+        if (Double.isInfinite(value)) {
+            throw Arguments.bad(name, Arguments.OUT_OF_BOUNDS);
+        }
+        return value;
     }
 
-    /** Returns what a place in the vector ranking adds to the score. Ranks start at 1. */
-    double ofVector(int rank, double similarity) {
-        return isLinear ? vectorWeight * similarity : 1 / (constant + rank);
+    /** Returns the documents of both rankings by descending fused score. As in FT.SEARCH, the older one wins a tie. */
+    List<Scores> fuse(List<Scores> text, List<Scores> vector) {
+        Map<String, Scores> byKey = new LinkedHashMap<>();
+        int rank = 0;
+        for (Scores one : text) {
+            double share = share(++rank, textWeight, one.fused());
+            byKey.put(one.document().key(), new Scores(one.document(), one.text(), null, share));
+        }
+        rank = 0;
+        for (Scores one : vector) {
+            double share = share(++rank, vectorWeight, one.fused());
+            byKey.merge(
+                    one.document().key(),
+                    new Scores(one.document(), null, one.vector(), share),
+                    (first, second) ->
+                            new Scores(first.document(), first.text(), second.vector(), first.fused() + share));
+        }
+        return byKey.values().stream().sorted(ORDER).toList();
+    }
+
+    /** Returns what a place in one ranking adds to the fused score. Ranks start at 1. */
+    private double share(int rank, double weight, double score) {
+        return isLinear ? weight * score : 1 / (constant + rank);
     }
 }

@@ -6,7 +6,7 @@ import io.clusterjar.engine.command.CommandDefinition;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Reply;
-import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.search.aggregate.AggregateCommands;
 import io.clusterjar.search.aggregate.AggregateRequest;
 import io.clusterjar.search.aggregate.Batch;
@@ -14,29 +14,37 @@ import io.clusterjar.search.aggregate.ShardRows;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
-import io.clusterjar.search.result.FieldLoader;
+import io.clusterjar.search.index.Timeouts;
+import io.clusterjar.search.query.Query;
 import io.clusterjar.search.result.Hit;
+import io.clusterjar.search.result.Ranking;
 import io.clusterjar.search.result.SearchCommands;
 import io.clusterjar.search.result.ShardHits;
+import io.clusterjar.search.result.Stopwatch;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldType;
 import io.clusterjar.search.vector.Metric;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** {@code FT.HYBRID}. Each shard ranks its documents twice and loads them; the final step fuses the global rankings. */
 public final class HybridCommands implements CommandGroup {
+    /** The name of the text ranking in replies. */
+    public static final String TEXT = "SEARCH";
+
+    /** The name of the vector ranking in replies. */
+    public static final String VECTOR = "VSIM";
+
+    /** The number of entries in the map of a reply. */
+    public static final int ENTRIES = 4;
+
     /** A shard's two rankings, and the loaded fields of the documents in either. */
     public record ShardRankings(ShardHits text, ShardHits vector, ShardRows rows) {}
 
@@ -44,15 +52,12 @@ public final class HybridCommands implements CommandGroup {
         FT_HYBRID
     }
 
-    /** A document's scores. A ranking that does not contain the document leaves its score null. */
-    private static final class Scores {
-        double fused;
-
-        @Nullable
-        Double text;
-
-        @Nullable
-        Double vector;
+    /** One ranking of all shards. The fused score of each document is still that of this ranking. */
+    private record Ranked(String name, List<Scores> documents, List<String> warnings) {
+        /** Returns the warnings for a reply that has both rankings, where a timeout names the one that it cut. */
+        Stream<String> namedWarnings() {
+            return warnings.stream().map(text -> text.equals(Timeouts.ERROR) ? text + " (" + name + ")" : text);
+        }
     }
 
     private final Indexes indexes;
@@ -72,59 +77,82 @@ public final class HybridCommands implements CommandGroup {
 
     @Override
     public CallOutcome run(CommandDefinition definition, Call call) {
-        HybridRequest request = parse(call);
-        return finish(call, request, List.of(shard(call, request, key -> true)));
+        Stopwatch stopwatch = stopwatch();
+        HybridRequest request = parse(call, call.args());
+        return finish(call, request, List.of(shard(call, request, key -> true)), stopwatch);
+    }
+
+    /** Starts to measure the execution time of a request. */
+    public Stopwatch stopwatch() {
+        return new Stopwatch(indexes.context());
     }
 
     /** Parses the arguments, and checks the vector field and the client's access to the index. */
-    public HybridRequest parse(Call call) {
-        if (call.args().count() < 3) {
+    public HybridRequest parse(Call call, Args args) {
+        if (args.count() < 3) {
             throw CommandError.wrongArity("FT.HYBRID");
         }
-        HybridRequest request = new HybridRequest(call.args());
+        HybridRequest request = new HybridRequest(args, searches);
         metric(call, request);
         return request;
     }
 
     /** Ranks and loads this node's documents whose keys pass the filter. */
     public ShardRankings shard(Call call, HybridRequest request, Predicate<byte[]> keyFilter) {
-        ShardHits text = searches.shard(call, searches.parseWithAnyScorer(request.textSearch()), keyFilter);
-        ShardHits vector = searches.shard(call, searches.parse(request.vectorSearch()), keyFilter);
-        Set<String> keys = new HashSet<>();
+        // The filter becomes part of a longer query, so it must be a complete query by itself.
+        Query.parse(
+                indexes.requireForQuery(call, request.indexName),
+                request.vector.filter(),
+                searches.parse(request.filterSearch()).options());
+        ShardHits text = searches.shard(call, request.textSearch(), keyFilter);
+        ShardHits vector = searches.shard(call, request.vectorSearch(), keyFilter);
+        Set<String> keys = new LinkedHashSet<>();
         text.hits().forEach(hit -> keys.add(hit.key()));
         vector.hits().forEach(hit -> keys.add(hit.key()));
-        ShardRows rows = aggregations.shard(call, aggregation(request), key -> keys.contains(Bytes.text(key)));
-        return new ShardRankings(text, vector, rows);
+        return new ShardRankings(
+                text, vector, aggregations.shardUntilTimeout(call, aggregation(request, keys), key -> true));
     }
 
-    /** Fuses the rankings of all shards, runs the aggregation and replies. */
-    public CallOutcome finish(Call call, HybridRequest request, List<ShardRankings> shards) {
-        Map<String, Scores> scores = fuse(request, metric(call, request), shards);
-        Map<String, Map<String, Datum>> loaded = new HashMap<>();
-        List<String> columns = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
-        for (ShardRankings shard : shards) {
-            for (ShardRows.Document row : shard.rows().rows()) {
-                loaded.put(
-                        Objects.requireNonNull(row.fields().get(FieldLoader.KEY))
-                                .text(),
-                        row.fields());
-            }
-            columns.addAll(shard.rows().columns());
-            warnings.addAll(shard.text().warnings());
-            warnings.addAll(shard.vector().warnings());
+    /** Replies with the fused rankings of all shards, or with a cursor over each ranking. */
+    public CallOutcome finish(Call call, HybridRequest request, List<ShardRankings> shards, Stopwatch stopwatch) {
+        if (request.withCursor()) {
+            return openCursors(call, request, shards);
         }
-        List<ShardRows.Document> rows = scores.entrySet().stream()
-                .sorted(Comparator.comparingDouble(entry -> -entry.getValue().fused))
-                .map(entry -> row(request, loaded.getOrDefault(entry.getKey(), Map.of()), entry.getValue()))
-                .toList();
-        Batch batch =
-                aggregations.evaluate(call, aggregation(request), List.of(new ShardRows(columns, -1, rows, warnings)));
-        return write(call.reply(), batch);
+        Batch batch = evaluate(call, request, shards);
+        call.reply().map(ENTRIES);
+        writeEntries(call.reply(), batch, stopwatch);
+        return call.reply().done();
     }
 
-    private AggregateRequest aggregation(HybridRequest request) {
-        return AggregateRequest.parse(request.aggregation(), 2, indexes.config());
+    /** Fuses the rankings of all shards and runs the aggregation, without replying. */
+    public Batch evaluate(Call call, HybridRequest request, List<ShardRankings> shards) {
+        Ranked text = textRanking(request, shards);
+        Ranked vector = vectorRanking(call, request, shards);
+        ShardRows rows = rows(
+                request,
+                shards,
+                request.fusion.fuse(text.documents(), vector.documents()),
+                Stream.concat(text.namedWarnings(), vector.namedWarnings()).toList());
+        return aggregations.evaluate(call, aggregation(request, Set.of()), List.of(rows), true);
+    }
+
+    private CallOutcome openCursors(Call call, HybridRequest request, List<ShardRankings> shards) {
+        List<Long> ids = aggregations.openCursors(
+                call,
+                aggregation(request, Set.of()),
+                Stream.of(textRanking(request, shards), vectorRanking(call, request, shards))
+                        .map(ranking -> rows(request, shards, ranking.documents(), ranking.warnings()))
+                        .toList());
+        Reply reply = call.reply();
+        reply.map(2);
+        reply.status(TEXT);
+        reply.integer(ids.get(0));
+        reply.status(VECTOR);
+        return reply.integer(ids.get(1));
+    }
+
+    private AggregateRequest aggregation(HybridRequest request, Set<String> keys) {
+        return AggregateRequest.parse(request.aggregation(keys), 2, indexes.config());
     }
 
     private Metric metric(Call call, HybridRequest request) {
@@ -136,64 +164,56 @@ public final class HybridCommands implements CommandGroup {
         return index.vectors(field).options().metric();
     }
 
-    private static Map<String, Scores> fuse(HybridRequest request, Metric metric, List<ShardRankings> shards) {
-        Fusion fusion = request.fusion;
-        Map<String, Scores> byKey = new LinkedHashMap<>();
-        int rank = 0;
-        for (Hit hit : best(shards, ShardRankings::text, hit -> -hit.score(), fusion.window)) {
-            Scores scores = byKey.computeIfAbsent(hit.key(), key -> new Scores());
-            scores.text = hit.score();
-            scores.fused += fusion.ofText(++rank, hit.score());
+    private static Ranked textRanking(HybridRequest request, List<ShardRankings> shards) {
+        Ranking ranking = Ranking.merge(
+                request.textSearch(), shards.stream().map(ShardRankings::text).toList());
+        return new Ranked(
+                TEXT,
+                ranking.page().stream()
+                        .map(hit -> new Scores(hit, hit.score(), null, hit.score()))
+                        .toList(),
+                ranking.warnings());
+    }
+
+    private Ranked vectorRanking(Call call, HybridRequest request, List<ShardRankings> shards) {
+        Metric metric = metric(call, request);
+        Ranking ranking = Ranking.merge(
+                request.vectorSearch(),
+                shards.stream().map(ShardRankings::vector).toList());
+        return new Ranked(
+                VECTOR,
+                ranking.page().stream().map(hit -> similarity(hit, metric)).toList(),
+                ranking.warnings());
+    }
+
+    /** Joins the documents with the fields that the shards have loaded. */
+    private static ShardRows rows(
+            HybridRequest request, List<ShardRankings> shards, List<Scores> documents, List<String> rankingWarnings) {
+        Set<String> warnings = new LinkedHashSet<>(rankingWarnings);
+        Map<String, Map<String, Datum>> loaded = new HashMap<>();
+        List<String> columns = new ArrayList<>();
+        for (ShardRankings shard : shards) {
+            for (ShardRows.Document row : shard.rows().rows()) {
+                loaded.put(
+                        Objects.requireNonNull(row.fields().get(Columns.IDENTITY))
+                                .text(),
+                        row.fields());
+            }
+            columns.addAll(shard.rows().columns());
+            warnings.addAll(shard.rows().warnings());
         }
-        rank = 0;
-        long limit = Math.min(fusion.window, request.vector.nearest);
-        for (Hit hit : best(shards, ShardRankings::vector, HybridCommands::distance, limit)) {
-            double similarity = metric == Metric.L2 ? 1 / (1 + distance(hit)) : 1 - distance(hit) / 2;
-            Scores scores = byKey.computeIfAbsent(hit.key(), key -> new Scores());
-            scores.vector = similarity;
-            scores.fused += fusion.ofVector(++rank, similarity);
-        }
-        return byKey;
+        return new ShardRows(columns, -1, request.columns.rows(documents, loaded), List.copyOf(warnings));
     }
 
-    private static List<Hit> best(
-            List<ShardRankings> shards,
-            Function<ShardRankings, ShardHits> ranking,
-            ToDoubleFunction<Hit> order,
-            long limit) {
-        return shards.stream()
-                .flatMap(shard -> ranking.apply(shard).hits().stream())
-                .sorted(Comparator.comparingDouble(order)
-                        .thenComparingInt(Hit::documentId)
-                        .thenComparing(Hit::key))
-                .limit(limit)
-                .toList();
+    /** Converts a distance to a score, which is 1 for equal vectors and falls to 0 for far or opposite ones. */
+    private static Scores similarity(Hit hit, Metric metric) {
+        double distance = hit.sortKey() instanceof Datum.Num number ? number.value() : Double.NaN;
+        double similarity = metric == Metric.L2 ? 1 / (1 + distance) : 1 - distance / 2;
+        return new Scores(hit, null, similarity, similarity);
     }
 
-    private static double distance(Hit hit) {
-        return hit.sortKey() instanceof Datum.Num number ? number.value() : Double.NaN;
-    }
-
-    private static ShardRows.Document row(HybridRequest request, Map<String, Datum> loaded, Scores scores) {
-        Map<String, Datum> fields = new LinkedHashMap<>(loaded);
-        if (!request.yields(FieldLoader.KEY)) {
-            fields.remove(FieldLoader.KEY);
-        }
-        put(fields, HybridRequest.SCORE, request.yields(HybridRequest.SCORE) ? scores.fused : null);
-        put(fields, request.textScoreName, scores.text);
-        put(fields, request.vector.scoreName, scores.vector);
-        put(fields, request.fusion.scoreName, scores.fused);
-        return new ShardRows.Document(fields, List.of(), 0);
-    }
-
-    private static void put(Map<String, Datum> fields, @Nullable String name, @Nullable Double score) {
-        if (name != null) {
-            fields.compute(name, (key, loaded) -> score == null ? null : Datum.of(score.doubleValue()));
-        }
-    }
-
-    private static CallOutcome write(Reply reply, Batch batch) {
-        reply.map(4);
+    /** Writes the {@link #ENTRIES} entries of the reply, after the caller has begun the map. */
+    public static void writeEntries(Reply reply, Batch batch, Stopwatch stopwatch) {
         reply.status("total_results");
         reply.integer(batch.count());
         reply.status("results");
@@ -202,6 +222,6 @@ public final class HybridCommands implements CommandGroup {
         reply.array(batch.warnings().size());
         batch.warnings().forEach(reply::status);
         reply.status("execution_time");
-        return reply.dbl(0); // A node's clock does not advance during a command.
+        reply.dbl(stopwatch.elapsedMs());
     }
 }

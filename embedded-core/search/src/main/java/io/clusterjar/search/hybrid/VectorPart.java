@@ -1,8 +1,10 @@
 package io.clusterjar.search.hybrid;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.expression.Expression;
 import io.clusterjar.search.schema.Arguments;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,19 +18,17 @@ final class VectorPart {
 
     final String field;
 
-    /** The k of a KNN query. A range has no such limit. */
-    long nearest = 10;
-
     @Nullable
     String scoreName;
 
     private final String parameter;
     private final Map<String, String> attributes = new LinkedHashMap<>();
     private @Nullable String radius;
+    private long nearest = 10;
     private String filter = ALL;
 
-    /** Parses what follows {@code VSIM}. */
-    VectorPart(Arguments args) {
+    /** Parses what follows {@code VSIM}, given the name of the text score. */
+    VectorPart(Arguments args, @Nullable String textScoreName) {
         String name = args.next("VSIM");
         parameter = args.next("VSIM");
         if (!name.startsWith("@")) {
@@ -42,12 +42,29 @@ final class VectorPart {
         } else if (args.accept("RANGE")) {
             parseRange(new Arguments(args.nextList("RANGE")));
         }
-        parseYield(args);
-        if (args.accept("FILTER")) {
+        boolean hasEnded = parseYield(args) && filtersByScore(args.rest(), textScoreName);
+        if (!hasEnded && args.accept("FILTER")) {
             parseFilter(args);
         }
         parseYield(args);
         attributes.put("YIELD_DISTANCE_AS", DISTANCE);
+    }
+
+    /**
+     * Returns true if the next option is a FILTER whose expression reads a score. After YIELD_SCORE_AS, Redis applies
+     * every FILTER to the fused rows, although its manual shows the filter of the vector search in that place.
+     */
+    private boolean filtersByScore(List<String> rest, @Nullable String textScoreName) {
+        if (rest.size() < 2 || !rest.get(0).equalsIgnoreCase("FILTER")) {
+            return false;
+        }
+        try {
+            return Expression.parse(rest.get(1)).properties().stream()
+                    .anyMatch(
+                            name -> name.equals(scoreName) || name.equals(textScoreName) || name.equals(Columns.SCORE));
+        } catch (CommandError notAnExpression) {
+            return false;
+        }
     }
 
     private static boolean isNameCharacter(int c) {
@@ -77,10 +94,9 @@ final class VectorPart {
     }
 
     private void parseRange(Arguments options) {
-        nearest = Long.MAX_VALUE;
         while (options.hasNext()) {
             if (options.accept("RADIUS")) {
-                radius = Double.toString(options.nextDouble("RADIUS"));
+                radius = Double.toString(options.nextDouble("RADIUS")).replace("Infinity", "inf");
             } else if (options.accept("EPSILON")) {
                 attributes.put("EPSILON", Double.toString(options.nextDouble("EPSILON")));
             } else if (!parseYield(options)) {
@@ -114,17 +130,26 @@ final class VectorPart {
                 throw Arguments.bad("POLICY", "Expected ADHOC or BATCHES");
             }
         }
+        if (filter.strip().equals(ALL)) { // No policy applies to a filter that excludes nothing.
+            attributes.remove("HYBRID_POLICY");
+            attributes.remove("BATCH_SIZE");
+        }
     }
 
-    /** Returns the clause in the query language. */
-    String query() {
+    /** Returns the query that selects the candidates. */
+    String filter() {
+        return filter;
+    }
+
+    /** Returns the clause in the query language. A KNN query looks for no more neighbours than the window holds. */
+    String query(long window) {
         StringBuilder name = new StringBuilder("@");
         field.chars().forEach(c -> name.append(isNameCharacter(c) ? "" : "\\").append((char) c));
         String suffix = attributes.entrySet().stream()
                 .map(attribute -> "$" + attribute.getKey() + ": " + attribute.getValue())
                 .collect(Collectors.joining("; ", "=>{", "}"));
         if (radius == null) {
-            return "(" + filter + ")=>[KNN " + nearest + " " + name + " " + parameter + "]" + suffix;
+            return "(" + filter + ")=>[KNN " + Math.min(nearest, window) + " " + name + " " + parameter + "]" + suffix;
         }
         String range = name + ":[VECTOR_RANGE " + radius + " " + parameter + "]" + suffix;
         return filter.strip().equals(ALL) ? range : range + " (" + filter + ")";

@@ -7,44 +7,54 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.protocol.Args;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.aggregate.AggregateCommands;
 import io.clusterjar.search.aggregate.AggregateRequest;
 import io.clusterjar.search.aggregate.Batch;
 import io.clusterjar.search.aggregate.ShardRows;
+import io.clusterjar.search.hybrid.HybridCommands;
+import io.clusterjar.search.hybrid.HybridCommands.ShardRankings;
+import io.clusterjar.search.hybrid.HybridRequest;
 import io.clusterjar.search.index.Indexes;
-import io.clusterjar.search.query.Query;
+import io.clusterjar.search.profile.ProfileWriter.QueryProfile;
+import io.clusterjar.search.query.IteratorProfile;
 import io.clusterjar.search.query.QueryOptions;
 import io.clusterjar.search.result.SearchCommands;
 import io.clusterjar.search.result.SearchRequest;
 import io.clusterjar.search.result.ShardHits;
+import io.clusterjar.search.result.Stopwatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/**
- * {@code FT.PROFILE}. It reports the root of the query and the rows that left each stage. Every duration is 0, because
- * a node's clock does not advance during a command.
- */
+/** {@code FT.PROFILE}. It runs a query, and reports the reads of each operation and the rows that left each stage. */
 public final class ProfileCommands implements CommandGroup {
-    private static final String INDEX_STAGE = "Index";
+    /** The commands that can be profiled. */
+    public enum Kind {
+        SEARCH,
+        AGGREGATE,
+        HYBRID
+    }
+
+    /** A shard's result, with the work of each of its queries. FT.HYBRID has two. */
+    public record Profiled<T>(T result, List<IteratorProfile> queries, double elapsedMs) {}
 
     private enum Command implements CommandDefinition {
         FT_PROFILE
     }
 
-    private record ShardProfile(long matches, List<Map.Entry<String, Long>> stages, List<String> warnings) {}
-
     private final Indexes indexes;
     private final SearchCommands searches;
     private final AggregateCommands aggregations;
+    private final HybridCommands hybrids;
 
     public ProfileCommands(Indexes indexes, SearchCommands searches, AggregateCommands aggregations) {
         this.indexes = indexes;
         this.searches = searches;
         this.aggregations = aggregations;
+        this.hybrids = new HybridCommands(indexes, searches, aggregations);
     }
 
     @Override
@@ -54,41 +64,66 @@ public final class ProfileCommands implements CommandGroup {
 
     @Override
     public CallOutcome run(CommandDefinition definition, Call call) {
-        return isSearch(call)
-                ? finishSearch(call, List.of(search(call, key -> true)))
-                : finishAggregation(call, List.of(aggregate(call, key -> true)));
+        Stopwatch stopwatch = stopwatch();
+        return switch (kind(call)) {
+            case SEARCH -> finishSearch(call, List.of(search(call, key -> true)));
+            case AGGREGATE -> finishAggregation(call, List.of(aggregate(call, key -> true)));
+            case HYBRID -> finishHybrid(call, List.of(hybrid(call, key -> true)), stopwatch);
+        };
     }
 
-    /** Checks the request and the client's permissions. Returns true for a search, and false for an aggregation. */
-    public boolean isSearch(Call call) {
-        profiled(call);
-        return call.args().is(2, "search");
+    /** Starts to measure the execution time of a request. */
+    public Stopwatch stopwatch() {
+        return new Stopwatch(indexes.context());
     }
 
-    /** Runs the shard step of a search. */
-    public ShardHits search(Call call, Predicate<byte[]> keyFilter) {
-        return searches.shard(call, searches.parse(profiled(call)), keyFilter);
-    }
-
-    /** Runs the shard step of an aggregation. */
-    public ShardRows aggregate(Call call, Predicate<byte[]> keyFilter) {
-        return aggregations.shard(call, aggregation(call), keyFilter);
-    }
-
-    /** Returns the arguments that FT.SEARCH or FT.AGGREGATE would have. */
-    private Args profiled(Call call) {
+    /** Checks the index and the client's permissions, and returns the command to profile. */
+    public Kind kind(Call call) {
         Args args = call.args();
         if (args.count() < 5) {
             throw CommandError.wrongArity("FT.PROFILE");
         }
         indexes.require(call, args.text(1));
-        boolean isSearch = args.is(2, "search");
-        if (args.is(2, "hybrid")) {
-            throw new CommandError("FT.PROFILE HYBRID is not supported");
-        } else if (!isSearch && !args.is(2, "aggregate")) {
-            throw new CommandError("No `SEARCH` or `AGGREGATE` provided");
+        for (Kind kind : Kind.values()) {
+            if (args.text(2).equalsIgnoreCase(kind.name())) {
+                return kind;
+            }
         }
-        // LIMITED omits the children of the query's root, which this report never lists.
+        throw new CommandError("No `SEARCH` or `AGGREGATE` provided");
+    }
+
+    /** Runs the shard step of a search. */
+    public Profiled<ShardHits> search(Call call, Predicate<byte[]> keyFilter) {
+        SearchRequest request = searches.parse(profiled(call));
+        return measure(List.of(request.options()), () -> searches.shard(call, request, keyFilter));
+    }
+
+    /** Runs the shard step of an aggregation. */
+    public Profiled<ShardRows> aggregate(Call call, Predicate<byte[]> keyFilter) {
+        AggregateRequest request = aggregation(call);
+        return measure(List.of(request.options()), () -> aggregations.shardUntilTimeout(call, request, keyFilter));
+    }
+
+    /** Runs the shard step of a hybrid query. */
+    public Profiled<ShardRankings> hybrid(Call call, Predicate<byte[]> keyFilter) {
+        HybridRequest request = hybridRequest(call);
+        return measure(
+                List.of(request.textSearch().options(), request.vectorSearch().options()),
+                () -> hybrids.shard(call, request, keyFilter));
+    }
+
+    private <T> Profiled<T> measure(List<QueryOptions> queries, Supplier<T> step) {
+        Stopwatch stopwatch = stopwatch();
+        queries.forEach(QueryOptions::enableProfile);
+        T result = step.get();
+        return new Profiled<>(
+                result, queries.stream().map(QueryOptions::profile).toList(), stopwatch.elapsedMs());
+    }
+
+    /** Returns the arguments that the profiled command would have. */
+    private static Args profiled(Call call) {
+        Args args = call.args();
+        // LIMITED omits the terms of patterns, which this report never lists.
         int keyword = args.is(3, "limited") ? 4 : 3;
         if (!args.is(keyword, "query")) {
             throw new CommandError("The QUERY keyword is expected");
@@ -100,143 +135,90 @@ public final class ProfileCommands implements CommandGroup {
         return Args.of(profiled);
     }
 
-    /** Replies with the merged hits and the profile of each shard. */
-    public CallOutcome finishSearch(Call call, List<ShardHits> shards) {
-        SearchRequest request = searches.parse(profiled(call));
-        Query query = query(call, request.options());
-        begin(call.reply());
-        searches.finish(call, request, shards);
-        return writeProfile(
-                call.reply(),
-                query,
-                shards.stream().map(shard -> profile(request, shard)).toList(),
-                List.of());
-    }
-
-    private static ShardProfile profile(SearchRequest request, ShardHits shard) {
-        List<Map.Entry<String, Long>> stages = new ArrayList<>();
-        if (request.isScored()) {
-            stages.add(Map.entry("Scorer", shard.total()));
-        }
-        stages.add(Map.entry("Sorter", (long) shard.hits().size()));
-        if (request.hasContent()) {
-            stages.add(Map.entry("Loader", (long) shard.hits().size()));
-        }
-        return new ShardProfile(shard.total(), stages, shard.warnings());
-    }
-
-    /** Replies with the rows and the profile. With several shards, the pipeline's stages belong to the coordinator. */
-    public CallOutcome finishAggregation(Call call, List<ShardRows> shards) {
-        AggregateRequest request = aggregation(call);
-        Query query = query(call, request.options());
-        Batch batch = aggregations.evaluate(call, request, shards);
-        begin(call.reply());
-        batch.write(call.reply());
-        if (shards.size() == 1) {
-            ShardProfile only = new ShardProfile(shards.get(0).rows().size(), batch.stageCounts(), batch.warnings());
-            return writeProfile(call.reply(), query, List.of(only), List.of());
-        }
-        List<ShardProfile> profiles = shards.stream()
-                .map(shard -> new ShardProfile(shard.rows().size(), List.of(), shard.warnings()))
-                .toList();
-        return writeProfile(call.reply(), query, profiles, batch.stageCounts());
-    }
-
     private AggregateRequest aggregation(Call call) {
         AggregateRequest request = AggregateRequest.parse(profiled(call), 2, indexes.config());
-        if (request.withCursor()) {
-            throw new CommandError("FT.PROFILE does not support cursor");
-        }
+        refuseCursor(request.withCursor());
         return request;
     }
 
-    private Query query(Call call, QueryOptions options) {
-        Args args = profiled(call);
-        return Query.parse(indexes.require(call, args.text(1)), args.text(2), options);
+    private HybridRequest hybridRequest(Call call) {
+        HybridRequest request = hybrids.parse(call, profiled(call));
+        refuseCursor(request.withCursor());
+        return request;
     }
 
-    private static void begin(Reply reply) {
-        if (reply.out().version() == 3) {
-            reply.map(2);
-            reply.status("Results");
-        } else {
-            reply.array(2);
-        }
-    }
-
-    private static CallOutcome writeProfile(
-            Reply reply, Query query, List<ShardProfile> shards, List<Map.Entry<String, Long>> coordinatorStages) {
-        if (reply.out().version() == 3) {
-            reply.status("Profile");
-        }
-        reply.map(2);
-        reply.status("Shards");
-        reply.array(shards.size());
-        shards.forEach(shard -> writeShard(reply, query, shard));
-        reply.status("Coordinator");
-        reply.map(coordinatorStages.isEmpty() ? 0 : 1);
-        if (!coordinatorStages.isEmpty()) {
-            writeStages(reply, coordinatorStages);
-        }
-        return reply.done();
-    }
-
-    private static void writeShard(Reply reply, Query query, ShardProfile shard) {
-        reply.map(7);
-        for (String name : List.of("Total profile time", "Parsing time", "Pipeline creation time", "Total GIL time")) {
-            reply.status(name);
-            reply.dbl(0);
-        }
-        text(
-                reply,
-                "Warning",
-                shard.warnings().isEmpty() ? "None" : shard.warnings().get(0));
-        reply.status("Iterators profile");
-        writeRoot(reply, query, shard.matches());
-        List<Map.Entry<String, Long>> stages = new ArrayList<>(shard.stages());
-        stages.add(0, Map.entry(INDEX_STAGE, shard.matches()));
-        writeStages(reply, stages);
-    }
-
-    private static void writeStages(Reply reply, List<Map.Entry<String, Long>> stages) {
-        reply.status("Result processors profile");
-        reply.array(stages.size());
-        for (Map.Entry<String, Long> stage : stages) {
-            reply.map(3);
-            text(reply, "Type", stage.getKey());
-            writeCounter(reply, stage.getValue());
+    private static void refuseCursor(boolean withCursor) {
+        if (withCursor) {
+            throw new CommandError("FT.PROFILE does not support cursor");
         }
     }
 
-    private static void writeRoot(Reply reply, Query query, long matches) {
-        String kind = query.rootKind();
-        boolean isTerm =
-                (kind.equals("TEXT") || kind.equals("TAG")) && query.words().size() == 1;
-        reply.map(isTerm ? 5 : 3);
-        text(reply, "Type", kind);
-        if (isTerm) {
-            text(reply, "Term", query.words().get(0).text());
-        }
-        writeCounter(reply, matches);
-        if (isTerm) {
-            reply.status("Size");
-            reply.integer(matches);
-        }
+    /** Replies with the merged hits and the profile of each shard. */
+    public CallOutcome finishSearch(Call call, List<Profiled<ShardHits>> shards) {
+        SearchRequest request = searches.parse(profiled(call));
+        ProfileWriter writer = writer(call);
+        writer.begin();
+        searches.write(call, request, results(shards));
+        return writer.finish(shards, shard -> writer.query(profile(request, shard.result(), shard, 0)), List.of());
     }
 
-    private static void writeCounter(Reply reply, long rows) {
-        reply.status("Time");
-        reply.dbl(0);
-        reply.status("Counter");
-        reply.integer(rows);
+    /** Replies with the rows and the profile. With several shards, the pipeline's stages belong to the coordinator. */
+    public CallOutcome finishAggregation(Call call, List<Profiled<ShardRows>> shards) {
+        Batch batch = aggregations.evaluate(call, aggregation(call), results(shards), true);
+        boolean isAlone = shards.size() == 1;
+        ProfileWriter writer = writer(call);
+        writer.begin();
+        batch.write(call.reply());
+        return writer.finish(
+                shards,
+                shard -> writer.query(new QueryProfile(
+                        shard.elapsedMs(),
+                        shard.queries().get(0),
+                        shard.result().rows().size(),
+                        isAlone ? batch.stageCounts() : List.of(),
+                        isAlone || shard.result().warnings().isEmpty()
+                                ? batch.warnings()
+                                : shard.result().warnings())),
+                isAlone ? List.of() : batch.stageCounts());
     }
 
-    private static void text(Reply reply, String name, String value) {
-        reply.status(name);
-        if (value.indexOf('\r') < 0 && value.indexOf('\n') < 0) {
-            reply.status(value);
-        } else {
-            reply.bulk(Bytes.latin1(value));
+    /** Replies as FT.HYBRID does, followed by the profile. The stages after the fusion belong to the coordinator. */
+    public CallOutcome finishHybrid(Call call, List<Profiled<ShardRankings>> shards, Stopwatch stopwatch) {
+        HybridRequest request = hybridRequest(call);
+        Batch batch = hybrids.evaluate(call, request, results(shards));
+        Reply reply = call.reply();
+        ProfileWriter writer = writer(call);
+        writer.beginAfterEntries(HybridCommands.ENTRIES);
+        HybridCommands.writeEntries(reply, batch, stopwatch);
+        return writer.finish(
+                shards,
+                shard -> {
+                    reply.map(2);
+                    reply.status(HybridCommands.TEXT);
+                    writer.query(profile(request.textSearch(), shard.result().text(), shard, 0));
+                    reply.status(HybridCommands.VECTOR);
+                    writer.query(profile(request.vectorSearch(), shard.result().vector(), shard, 1));
+                },
+                batch.stageCounts());
+    }
+
+    private ProfileWriter writer(Call call) {
+        return new ProfileWriter(call.reply(), indexes.config().version());
+    }
+
+    private static <T> List<T> results(List<Profiled<T>> shards) {
+        return shards.stream().map(Profiled::result).toList();
+    }
+
+    private static QueryProfile profile(SearchRequest request, ShardHits hits, Profiled<?> shard, int query) {
+        List<Map.Entry<String, Long>> stages = new ArrayList<>();
+        if (request.isScored()) {
+            stages.add(Map.entry("Scorer", hits.total()));
         }
+        stages.add(Map.entry("Sorter", (long) hits.hits().size()));
+        if (request.hasContent()) {
+            stages.add(Map.entry("Loader", (long) hits.hits().size()));
+        }
+        return new QueryProfile(shard.elapsedMs(), shard.queries().get(query), hits.total(), stages, hits.warnings());
     }
 }

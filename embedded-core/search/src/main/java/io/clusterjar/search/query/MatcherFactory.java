@@ -9,12 +9,17 @@ import io.clusterjar.search.query.Clause.Operator;
 import io.clusterjar.search.schema.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the matchers of a query tree. */
 final class MatcherFactory {
+
+    private static final String QUERY_TYPE = "Query type";
 
     private final Index index;
     private final QueryOptions options;
@@ -56,26 +61,65 @@ final class MatcherFactory {
             return operator(operator, node, weight);
         }
         if (clause instanceof Clause.Term term) {
-            return terms.word(term.text(), node.fields, weight);
+            return term("TEXT", term.text(), terms.word(term.text(), node.fields, weight));
         }
         if (clause instanceof Clause.Pattern pattern) {
-            return new UnionMatcher(terms.words(pattern, node.fields), weight, true, budget);
+            return expansion(pattern.form() + " - " + pattern.text(), terms.words(pattern, node.fields), weight);
         }
         if (clause instanceof Clause.Fuzzy fuzzy) {
-            return new UnionMatcher(terms.words(fuzzy, node.fields), weight, true, budget);
+            return expansion("FUZZY - " + fuzzy.text(), terms.words(fuzzy, node.fields), weight);
         }
         if (clause instanceof Clause.Tags tags) {
             List<Matcher> alternatives = new ArrayList<>();
             for (Node child : node.children) {
-                alternatives.add(union(terms.tags(tags.field(), child), 1, true));
+                alternatives.add(tag(tags.field(), child));
             }
-            return union(alternatives, weight, false);
+            return union("TAG", alternatives, options.scoresTags ? weight : 0);
         }
         if (clause instanceof VectorDraft draft) {
             VectorClause range = draft.finish(node);
-            return neighbors(range, vectors.within(range), weight);
+            return profiled("METRIC - VECTOR DISTANCE", neighbors(range, vectors.within(range), weight), List.of());
         }
-        return values(clause, new Hit.Value(weight, null, 0));
+        return profiled(typeOf(clause), values(clause, new Hit.Value(weight, null, 0)), List.of());
+    }
+
+    private Matcher profiled(String type, Matcher matcher, List<Matcher> operands) {
+        return profiled(type, Map.of(), matcher, operands);
+    }
+
+    private Matcher profiled(String type, Map<String, String> details, Matcher matcher, List<Matcher> operands) {
+        return options.isProfiled ? new ProfiledMatcher(matcher, type, details, operands) : matcher;
+    }
+
+    private Matcher term(String type, String text, Matcher matcher) {
+        return profiled(type, Map.of(ProfiledMatcher.TERM, text), matcher, List.of());
+    }
+
+    private Matcher tag(Field field, Node alternative) {
+        List<Matcher> tags = terms.tags(field, alternative);
+        if (alternative.clause instanceof Clause.Pattern pattern) {
+            Matcher any = tags.size() == 1 ? tags.get(0) : new UnionMatcher(tags, 1, true, budget);
+            return summarized(pattern.form() + " - " + pattern.text(), any, tags.size());
+        }
+        return tags.isEmpty() ? list(Stream.empty(), Hit.ABSENT) : term("TAG", wordsOf(alternative), tags.get(0));
+    }
+
+    private static String wordsOf(Node tag) {
+        return tag.clause instanceof Clause.Term term
+                ? term.text()
+                : tag.children.stream().map(MatcherFactory::wordsOf).collect(Collectors.joining(" "));
+    }
+
+    private Matcher expansion(String description, List<Matcher> words, double weight) {
+        return summarized(description, new UnionMatcher(words, weight, true, budget), words.size());
+    }
+
+    /** A profile counts the terms of a pattern instead of listing them, as that of Redis does with LIMITED. */
+    private Matcher summarized(String description, Matcher union, int termCount) {
+        Map<String, String> details = new LinkedHashMap<>();
+        details.put(QUERY_TYPE, description);
+        details.put("Child iterators", "The number of iterators in the union is " + termCount);
+        return profiled("UNION", details, union, List.of());
     }
 
     private Matcher operator(Operator operator, Node node, double weight) {
@@ -84,10 +128,14 @@ final class MatcherFactory {
             operands.add(create(child));
         }
         return switch (operator) {
-            case ALL -> all(weight);
+            case ALL -> profiled("WILDCARD", all(weight), operands);
             case NONE -> list(Stream.empty(), Hit.ABSENT);
-            case OR -> union(operands, weight, false);
-            case NOT, OPTIONAL -> new ComplementMatcher(operands.get(0), operator == Operator.OPTIONAL, weight, all(1));
+            case OR -> union("UNION", operands, weight);
+            case NOT, OPTIONAL ->
+                profiled(
+                        operator.name(),
+                        new ComplementMatcher(operands.get(0), operator == Operator.OPTIONAL, weight, all(1)),
+                        operands);
             case PHRASE -> intersection(operands, weight, 0, true);
             case AND ->
                 intersection(
@@ -101,21 +149,32 @@ final class MatcherFactory {
     private Matcher intersection(List<Matcher> operands, double weight, int slop, boolean isInOrder) {
         return operands.size() == 1 && weight == 1
                 ? operands.get(0)
-                : new IntersectionMatcher(operands, weight, slop, isInOrder, budget);
+                : profiled("INTERSECT", new IntersectionMatcher(operands, weight, slop, isInOrder, budget), operands);
     }
 
     /** Leaves out operands that cannot match. As EXPLAINSCORE shows, a union of one operand is that operand. */
-    private Matcher union(List<Matcher> operands, double weight, boolean stopsAtFirstHit) {
+    private Matcher union(String queryType, List<Matcher> operands, double weight) {
         List<Matcher> possible =
                 operands.stream().filter(operand -> operand.bound() > 0).toList();
         return possible.size() == 1 && weight == 1
                 ? possible.get(0)
-                : new UnionMatcher(possible, weight, stopsAtFirstHit, budget);
+                : profiled(
+                        "UNION",
+                        Map.of(QUERY_TYPE, queryType),
+                        new UnionMatcher(possible, weight, false, budget),
+                        possible);
     }
 
     private Matcher all(double weight) {
         Hit hit = new Hit.All(weight);
         return new PostingsMatcher<>(index.documents(), document -> hit, budget);
+    }
+
+    private static String typeOf(Clause values) {
+        if (values instanceof Clause.Range || values instanceof Clause.Radius) {
+            return values instanceof Clause.Range ? "NUMERIC" : "GEO";
+        }
+        return values instanceof Clause.Missing ? "MISSING" : "ID-LIST";
     }
 
     private Matcher values(Clause clause, Hit hit) {

@@ -3,6 +3,7 @@ package io.clusterjar.search.query;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.Timeouts;
 import io.clusterjar.search.query.Clause.Operator;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldMask;
@@ -11,6 +12,7 @@ import io.clusterjar.search.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
@@ -31,6 +33,8 @@ public final class Query {
     private final List<String> distanceNames = new ArrayList<>();
     private final List<Word> words = new ArrayList<>();
     private boolean reachedExpansionLimit;
+    private boolean isPartial;
+    private double scoreDivisor;
 
     private Query(Index index, QueryOptions options, Node root) {
         this.index = index;
@@ -72,30 +76,26 @@ public final class Query {
         return Collections.unmodifiableList(words);
     }
 
-    /** Returns the kind of the outermost operation, as FT.PROFILE names it. */
-    public String rootKind() {
-        if (root.clause instanceof Operator operator) {
-            return switch (operator) {
-                case AND, PHRASE -> "INTERSECT";
-                case OR -> isExpandedTerm(root) ? "TEXT" : "UNION";
-                case NOT, OPTIONAL -> operator.name();
-                case ALL -> "WILDCARD";
-                case NONE -> "EMPTY";
-            };
+    /** Returns the warnings of {@link #run} or {@link #runUntilTimeout}. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (isPartial) {
+            warnings.add(Timeouts.ERROR);
         }
-        Clause clause = root.clause;
-        if (clause instanceof Clause.Term || clause instanceof Clause.Tags) {
-            return clause instanceof Clause.Term ? "TEXT" : "TAG";
+        if (reachedExpansionLimit) {
+            warnings.add("Max prefix expansions limit was reached");
         }
-        if (clause instanceof Clause.Range || clause instanceof Clause.Radius) {
-            return clause instanceof Clause.Range ? "NUMERIC" : "GEO";
-        }
-        return clause instanceof VectorDraft ? "VECTOR" : "UNION";
+        return warnings;
     }
 
-    /** Returns the warnings of {@link #run} for a RESP3 reply. */
-    public List<String> warnings() {
-        return reachedExpansionLimit ? List.of("Max prefix expansions limit was reached") : List.of();
+    /** Returns true if a timeout ended {@link #runUntilTimeout}. */
+    public boolean isPartial() {
+        return isPartial;
+    }
+
+    /** Returns the score by which BM25STD.NORM has divided those of the matches, or 0 if it has not. */
+    public double scoreDivisor() {
+        return scoreDivisor;
     }
 
     /** Returns the text of FT.EXPLAIN. */
@@ -111,28 +111,80 @@ public final class Query {
      */
     public List<Match> run(
             VectorSearch vectors, boolean isScored, Predicate<Document> isVisible, LongPredicate hasMemoryFor) {
+        return run(vectors, isScored, isVisible, hasMemoryFor, false);
+    }
+
+    /**
+     * Runs like {@link #run}, but returns the matches before a timeout if {@link QueryOptions#returnsOnTimeout}. The
+     * options then have a new budget, and the caller must report the {@link #warnings} or fail.
+     */
+    public List<Match> runUntilTimeout(
+            VectorSearch vectors, boolean isScored, Predicate<Document> isVisible, LongPredicate hasMemoryFor) {
+        return run(vectors, isScored, isVisible, hasMemoryFor, options.returnsOnTimeout());
+    }
+
+    private List<Match> run(
+            VectorSearch vectors,
+            boolean isScored,
+            Predicate<Document> isVisible,
+            LongPredicate hasMemoryFor,
+            boolean mayBePartial) {
         vectorClauses.forEach(vectors::check);
         MatcherFactory factory = new MatcherFactory(index, options, vectors);
         Scoring scoring = new Scoring(options, index.documents().size(), index.averageLength());
         MatchList matches = new MatchList(scoring, isScored, hasMemoryFor);
         VectorClause knn = knn();
-        if (knn == null) {
-            forEachMatch(factory.create(root), isVisible, (document, hit) -> matches.add(document, hit, Hit.ABSENT));
-        } else {
-            Node filter = knn.isHybrid() ? root.children.get(0) : new Node(Operator.ALL);
-            IntStream.Builder candidates = IntStream.builder();
-            forEachMatch(factory.create(filter), isVisible, (document, hit) -> candidates.add(document.id()));
-            VectorSearch.Neighbors nearest =
-                    vectors.nearest(knn, candidates.build().toArray());
-            // A matcher runs once. A second one supplies the hits of the few documents that remain.
-            Matcher again = new MatcherFactory(index, options, vectors).create(filter);
-            forEachMatch(factory.neighbors(knn, nearest, 1), document -> true, (document, distance) -> {
-                Hit hit = knn.isHybrid() ? Objects.requireNonNull(again.match(document)) : distance;
-                matches.add(document, hit, distance);
-            });
+        Matcher matcher = null;
+        try {
+            matcher = factory.create(knn == null ? root : filterOf(knn));
+            if (knn == null) {
+                forEachMatch(matcher, isVisible, (document, hit) -> matches.add(document, hit, Hit.ABSENT));
+            } else {
+                IntStream.Builder candidates = IntStream.builder();
+                forEachMatch(matcher, isVisible, (document, hit) -> candidates.add(document.id()));
+                addNearest(vectors, knn, candidates.build().toArray(), matches);
+            }
+        } catch (CommandError failure) {
+            if (!mayBePartial || !options.budget().isExhausted()) {
+                throw failure;
+            }
+            isPartial = true;
+            options.renewBudget();
         }
         reachedExpansionLimit = factory.reachedExpansionLimit();
+        scoreDivisor = options.dividesByBestScore() ? scoring.best() : 0;
+        if (options.isProfiled) {
+            options.profile = profile(
+                    ProfiledMatcher.profileOf(matcher), knn, matches.toList().size());
+        }
         return matches.toList();
+    }
+
+    private Node filterOf(VectorClause knn) {
+        return knn.isHybrid() ? root.children.get(0) : new Node(Operator.ALL);
+    }
+
+    private void addNearest(VectorSearch vectors, VectorClause knn, int[] candidates, MatchList matches) {
+        VectorSearch.Neighbors nearest = vectors.nearest(knn, candidates);
+        // A matcher runs once. A second one supplies the hits of the few documents that remain.
+        MatcherFactory factory = new MatcherFactory(index, options, vectors);
+        Matcher again = factory.create(filterOf(knn));
+        forEachMatch(factory.neighbors(knn, nearest, 1), document -> true, (document, distance) -> {
+            Hit hit = knn.isHybrid() ? Objects.requireNonNull(again.match(document)) : distance;
+            matches.add(document, hit, distance);
+        });
+    }
+
+    private static IteratorProfile profile(IteratorProfile matcher, @Nullable VectorClause knn, int matches) {
+        if (knn == null) {
+            return matcher;
+        }
+        return new IteratorProfile(
+                "VECTOR",
+                Map.of("Vector search mode", knn.isHybrid() ? "HYBRID_ADHOC_BF" : "STANDARD_KNN"),
+                matches,
+                IteratorProfile.NO_SIZE,
+                knn.isHybrid() ? List.of(matcher) : List.of());
     }
 
     private void forEachMatch(Matcher matcher, Predicate<Document> isVisible, BiConsumer<Document, Hit> action) {
@@ -143,12 +195,6 @@ public final class Query {
                 action.accept(document, hit);
             }
         }
-    }
-
-    private static boolean isExpandedTerm(Node union) {
-        return union.children.stream()
-                .skip(1)
-                .allMatch(child -> child.clause instanceof Clause.Term term && term.isExpansion());
     }
 
     private void collect(Node node) {

@@ -6,6 +6,7 @@ import io.clusterjar.engine.command.geo.GeoUnit;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Numbers;
 import io.clusterjar.search.index.SearchConfig;
+import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.text.Language;
 import java.util.AbstractList;
@@ -43,13 +44,16 @@ public final class QueryOptions {
     @Nullable
     String payload;
 
-    Scorer scorer = Scorer.BM25STD;
+    Scorer scorer;
     Expander.Mode expander = Expander.Mode.DEFAULT;
     double tanhFactor;
     boolean isVerbatim;
     boolean keepsStopWords;
     boolean isInOrder;
     int slop = Node.NO_SLOP;
+    boolean scoresTags = true;
+    boolean isProfiled;
+    IteratorProfile profile = IteratorProfile.EMPTY;
 
     private int dialect;
     private boolean explainScore;
@@ -60,6 +64,7 @@ public final class QueryOptions {
         this.config = config;
         dialect = config.defaultDialect();
         tanhFactor = config.tanhFactor();
+        scorer = Scorer.of(config.defaultScorer());
     }
 
     public int dialect() {
@@ -83,10 +88,42 @@ public final class QueryOptions {
         return budget;
     }
 
-    /** Rejects the scorer that FT.SEARCH and FT.AGGREGATE offer only as an unstable feature. */
+    /** Starts a new {@link #budget}, which returning the partial result of a timeout needs. */
+    public void renewBudget() {
+        budget = null;
+    }
+
+    /** Returns true if a timeout ends the result with a warning instead of failing the request. */
+    public boolean returnsOnTimeout() {
+        return config.version() == SearchVersion.V8_8 && !config.failsOnTimeout();
+    }
+
+    /** Makes tags select documents without adding to their scores, as in FT.HYBRID. */
+    public void ignoreTagScores() {
+        scoresTags = false;
+    }
+
+    /** Makes the query record its {@link #profile}. */
+    public void enableProfile() {
+        isProfiled = true;
+    }
+
+    /** Returns the work of the query that ran with these options, after {@link #enableProfile}. */
+    public IteratorProfile profile() {
+        return profile;
+    }
+
+    /** Returns true if every score is divided by the best one. */
+    public boolean dividesByBestScore() {
+        return scorer == Scorer.BM25STD_NORM;
+    }
+
+    /** Rejects the scorer that FT.SEARCH and FT.AGGREGATE of Search 8.0 offer only as an unstable feature. */
     public void checkScorer() {
         require(
-                scorer != Scorer.BM25STD_NORM || config.allowsUnstableFeatures(),
+                scorer != Scorer.BM25STD_NORM
+                        || config.version() != SearchVersion.V8_0
+                        || config.allowsUnstableFeatures(),
                 "Scorer BM25STD.NORM is unavailable when `search-enable-unstable-features` is off."
                         + " Enable it with `CONFIG SET search-enable-unstable-features yes`");
     }

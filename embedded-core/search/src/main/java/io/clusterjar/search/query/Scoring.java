@@ -1,6 +1,5 @@
 package io.clusterjar.search.query;
 
-import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.index.Document;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -19,14 +18,12 @@ final class Scoring {
     private static final float B_LEGACY = 0.5f;
 
     private final QueryOptions options;
-    private final StepBudget budget;
     private final int documentCount;
     private final double averageLength;
     private double best;
 
     Scoring(QueryOptions options, int documentCount, double averageLength) {
         this.options = options;
-        this.budget = options.budget();
         this.documentCount = documentCount;
         this.averageLength = averageLength;
     }
@@ -45,6 +42,11 @@ final class Scoring {
         return options.scorer == Scorer.BM25STD_NORM && best > 0 ? score / best : score;
     }
 
+    /** Returns the best BM25STD score so far. */
+    double best() {
+        return best;
+    }
+
     /** Returns the calculation of a final score. */
     Explanation explain(Document document, Hit hit) {
         List<Explanation> steps = new ArrayList<>(1);
@@ -52,9 +54,7 @@ final class Scoring {
         if (options.scorer != Scorer.BM25STD_NORM) {
             return steps.get(0);
         }
-        List<Explanation> last = new ArrayList<>(1);
-        step(score, last, steps, "Final BM25STD.NORM : Final BM25 %s / best score %s", score, best);
-        return last.get(0);
+        return Explanation.divided(steps, score, best);
     }
 
     private double normalized(Document document, Hit hit, @Nullable List<Explanation> out) {
@@ -73,7 +73,7 @@ final class Scoring {
             String text = "Final Normalized BM25 : tanh(stretch factor 1/%s * Final BM25 %s)";
             return step(bounded, out, inner, text, (long) options.tanhFactor, score);
         }
-        int slop = Proximity.penalty(hit, budget);
+        int slop = Proximity.penalty(hit, options.budget());
         if (options.scorer == Scorer.BM25) {
             return step(score / slop, out, steps, bm25 + " / slop %s", words, document.score(), slop);
         }
@@ -161,7 +161,7 @@ final class Scoring {
         if (payload == null || wanted == null || payload.isEmpty() || payload.length() != wanted.length()) {
             return leaf(0, out, "Payloads provided to scorer vary in length");
         }
-        budget.spend(payload.length());
+        options.budget().spend(payload.length());
         long bits = 0;
         for (int i = 0; i < payload.length(); i++) {
             bits += Integer.bitCount(payload.charAt(i) ^ wanted.charAt(i));
@@ -198,7 +198,7 @@ final class Scoring {
                 }
             }
             String line = text.formatted(values);
-            budget.spend((long) line.length() * TreePrinter.WORK_PER_BYTE);
+            options.budget().spend((long) line.length() * TreePrinter.WORK_PER_BYTE);
             out.add(new Explanation(line, children == null ? List.of() : children));
         }
         return score;

@@ -55,6 +55,9 @@ final class UnionMatcher implements Matcher {
     }
 
     private static boolean isListed(Matcher matcher) {
+        if (matcher instanceof ProfiledMatcher profiled) {
+            return isListed(profiled.counted);
+        }
         return matcher instanceof PostingsMatcher<?>
                 || matcher instanceof ListMatcher
                 || (matcher instanceof UnionMatcher union && union.tested.isEmpty());

@@ -13,6 +13,9 @@ final class Excerpts {
     /** {@code LEN} counts words, but the context of a fragment is measured in bytes. */
     private static final long BYTES_PER_WORD = 6;
 
+    /** The most words, without stop words, from one match of a fragment to the next. */
+    private static final int MAX_MATCH_DISTANCE = 8;
+
     /** A matched word, where {@code position} counts the words before it and {@code end} is exclusive. */
     record Mark(String term, int position, int start, int end) {}
 
@@ -25,6 +28,11 @@ final class Excerpts {
         int end() {
             return marks.get(marks.size() - 1).end();
         }
+
+        /** Returns the number of other words between the matches. */
+        int gaps() {
+            return marks.get(marks.size() - 1).position() - marks.get(0).position() + 1 - marks.size();
+        }
     }
 
     private Excerpts() {}
@@ -35,38 +43,52 @@ final class Excerpts {
         return out.toString();
     }
 
-    /** Returns the best fragments in the order of the text, or the start of the text if nothing matched. */
+    /**
+     * Returns the best fragments in the order of the text, or the start of the text if nothing matched. The contexts of
+     * two fragments can overlap. As in Redis, a context loses its outermost word even at the edge of the text.
+     */
     static String summarize(String text, List<Mark> marks, Summary summary, @Nullable Tags tags) {
         if (marks.isEmpty()) {
-            long length = Math.min(Integer.MAX_VALUE, (long) summary.fragments() * summary.words()) * BYTES_PER_WORD;
-            return collapseSpaces(text.substring(0, wordEnd(text, 0, length)));
+            return head(text, summary);
         }
         List<Fragment> fragments = best(marks, summary);
-        long contextBytes = summary.words() / 2 * BYTES_PER_WORD;
         StringBuilder out = new StringBuilder();
-        int previousEnd = 0;
         for (int i = 0; i < fragments.size(); i++) {
             Fragment fragment = fragments.get(i);
-            int nextStart = i + 1 < fragments.size() ? fragments.get(i + 1).start() - 1 : text.length();
-            int start = wordStart(text, (int) Math.max(previousEnd, fragment.start() - contextBytes), fragment.start());
-            int end = wordEnd(text, fragment.end(), Math.min(nextStart, fragment.end() + contextBytes));
-            while (end > fragment.end() && isBoundary(text.charAt(end - 1))) {
-                end--;
+            int start = fragment.start();
+            int end = fragment.end();
+            if (summary.words() > fragment.gaps()) {
+                long contextBytes = (summary.words() - fragment.gaps()) / 2 * BYTES_PER_WORD;
+                int previousEnd = i == 0 ? 0 : fragments.get(i - 1).end();
+                int nextStart = i + 1 < fragments.size() ? fragments.get(i + 1).start() : text.length();
+                start = contextStart(text, (int) Math.max(previousEnd, start - contextBytes), start);
+                end = contextEnd(text, end, (int) Math.min(nextStart - 1, end + contextBytes));
             }
             StringBuilder piece = new StringBuilder();
             append(piece, text, start, end, fragment.marks(), tags);
             out.append(collapseSpaces(piece)).append(summary.separator());
-            previousEnd = end;
         }
         return out.toString();
+    }
+
+    private static String head(String text, Summary summary) {
+        long words = Math.min(Integer.MAX_VALUE, (long) summary.fragments() * summary.words()) + 1;
+        if (words * BYTES_PER_WORD > text.length()) {
+            return collapseSpaces(text);
+        }
+        String head = collapseSpaces(text.substring(0, (int) (words * BYTES_PER_WORD)));
+        int end = head.length();
+        while (end > 0 && !Tokenizer.isSeparator(head.charAt(end - 1))) {
+            end--;
+        }
+        return head.substring(0, end).stripTrailing();
     }
 
     private static List<Fragment> best(List<Mark> marks, Summary summary) {
         List<Fragment> fragments = new ArrayList<>();
         int first = 0;
         for (int i = 1; i <= marks.size(); i++) {
-            if (i == marks.size()
-                    || marks.get(i).position() - marks.get(i - 1).position() > Math.max(1, summary.words())) {
+            if (i == marks.size() || marks.get(i).position() - marks.get(i - 1).position() > MAX_MATCH_DISTANCE) {
                 List<Mark> near = marks.subList(first, i);
                 fragments.add(new Fragment(
                         near, near.stream().map(Mark::term).distinct().count()));
@@ -80,25 +102,28 @@ final class Excerpts {
                 .toList();
     }
 
-    /** Returns the start of the first word after {@code from}, which is at most {@code limit}. */
-    private static int wordStart(String text, int from, int limit) {
+    /** Returns the start of the first word after the one at {@code from}, which is at most the start of the match. */
+    private static int contextStart(String text, int from, int match) {
         int at = from;
-        while (from > 0 && at < limit && !isBoundary(text.charAt(at))) {
+        while (at < match && !Tokenizer.isSeparator(text.charAt(at))) {
             at++;
         }
-        while (at < limit && isBoundary(text.charAt(at))) {
+        while (at < match && Tokenizer.isSeparator(text.charAt(at))) {
             at++;
         }
         return at;
     }
 
-    /** Returns the last position from {@code from} to {@code limit} that does not split a word. */
-    private static int wordEnd(String text, int from, long limit) {
-        int at = (int) Math.min(text.length(), limit);
-        while (at > from && at < text.length() && !isBoundary(text.charAt(at))) {
+    /** Returns the end of the last word before the one at {@code last}, or of the separator that follows the match. */
+    private static int contextEnd(String text, int matchEnd, int last) {
+        int at = last;
+        while (at > matchEnd && !Tokenizer.isSeparator(text.charAt(at))) {
             at--;
         }
-        return at;
+        while (at > matchEnd && Tokenizer.isSeparator(text.charAt(at))) {
+            at--;
+        }
+        return at > matchEnd || (at == matchEnd && Tokenizer.isSeparator(text.charAt(at))) ? at + 1 : matchEnd;
     }
 
     private static void append(
@@ -124,10 +149,6 @@ final class Excerpts {
             }
         }
         return out.toString();
-    }
-
-    private static boolean isBoundary(char c) {
-        return Tokenizer.isSeparator(c) || isSpace(c);
     }
 
     private static boolean isSpace(char c) {

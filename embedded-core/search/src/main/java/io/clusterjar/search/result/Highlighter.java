@@ -2,7 +2,6 @@ package io.clusterjar.search.result;
 
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
@@ -30,13 +29,11 @@ final class Highlighter {
     private final Call call;
     private final Index index;
     private final SearchRequest request;
-    private final StepBudget budget;
 
     Highlighter(Call call, Index index, SearchRequest request) {
         this.call = call;
         this.index = index;
         this.request = request;
-        this.budget = request.options.budget();
         if (index.schema().onJson()) {
             throw new CommandError("HIGHLIGHT/SUMMARIZE is not supported with JSON indexes");
         }
@@ -76,7 +73,7 @@ final class Highlighter {
         long bytesPerMark =
                 (tags == null ? 0L : (long) tags.open().length() + tags.close().length())
                         + (summary == null ? 0 : summary.separator().length());
-        budget.spend(marks * bytesPerMark);
+        request.options.budget().spend(marks * bytesPerMark);
         call.reserveMemory(marks * bytesPerMark);
     }
 
@@ -100,7 +97,7 @@ final class Highlighter {
         if (terms.isEmpty() || field.has(FieldOption.NOINDEX)) {
             return marks;
         }
-        budget.spend(text.length());
+        request.options.budget().spend(text.length());
         List<Token> tokens = Tokenizer.tokenize(text, index.schema().stopWords());
         for (int i = 0; i < tokens.size(); i++) {
             Token token = tokens.get(i);

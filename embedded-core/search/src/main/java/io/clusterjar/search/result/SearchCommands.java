@@ -7,6 +7,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.search.index.Indexes;
+import io.clusterjar.search.index.Timeouts;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -55,7 +56,15 @@ public final class SearchCommands implements CommandGroup {
 
     /** Merges the answers of the shards and writes the reply. */
     public CallOutcome finish(Call call, SearchRequest request, List<ShardHits> shards) {
-        new SearchReply(call.reply(), request).write(shards);
+        if (call.reply().out().version() == 2 && shards.stream().anyMatch(ShardHits::isPartial)) {
+            throw new CommandError(Timeouts.ERROR); // RESP2 has no place for the warning.
+        }
+        write(call, request, shards);
         return call.reply().done();
+    }
+
+    /** Writes the reply even if it is partial, for a caller that reports the warnings of the shards. */
+    public void write(Call call, SearchRequest request, List<ShardHits> shards) {
+        new SearchReply(call.reply(), request).write(shards);
     }
 }

@@ -8,10 +8,8 @@ import io.clusterjar.search.query.Explanation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The final step of {@code FT.SEARCH}: merges the answers of the shards and writes the page. */
@@ -30,26 +28,12 @@ final class SearchReply {
     }
 
     void write(List<ShardHits> shards) {
-        List<Hit> hits = new ArrayList<>();
-        Set<String> warnings = new LinkedHashSet<>();
-        long total = 0;
-        long nearest = ShardHits.NOT_KNN;
-        for (ShardHits shard : shards) {
-            hits.addAll(shard.hits());
-            warnings.addAll(shard.warnings());
-            shard.leadingFields().forEach(this::rank);
-            total += shard.total();
-            nearest = shard.nearest();
-        }
-        if (nearest != ShardHits.NOT_KNN && total > nearest) {
-            hits.sort(Comparator.comparingDouble(Hit::distance).thenComparing(Ranked::compareTies));
-            hits = slice(hits, 0, nearest);
-            total = nearest;
-        }
-        hits.sort(Ranked.order(request));
-        List<Hit> page = slice(hits, request.offset, request.pageEnd());
+        shards.forEach(shard -> shard.leadingFields().forEach(this::rank));
+        Ranking ranking = Ranking.merge(request, shards);
+        List<Hit> page = ranking.page();
+        long total = ranking.total();
         if (resp3) {
-            writeMap(total, page, warnings);
+            writeMap(total, page, ranking.warnings());
         } else {
             reply.array(1 + (long) page.size() * partsPerHit());
             reply.integer(total);
@@ -57,11 +41,7 @@ final class SearchReply {
         }
     }
 
-    private static List<Hit> slice(List<Hit> hits, long from, long to) {
-        return hits.subList((int) Math.min(from, hits.size()), (int) Math.min(to, hits.size()));
-    }
-
-    private void writeMap(long total, List<Hit> page, Set<String> warnings) {
+    private void writeMap(long total, List<Hit> page, List<String> warnings) {
         reply.map(5);
         label("attributes");
         reply.array(0);

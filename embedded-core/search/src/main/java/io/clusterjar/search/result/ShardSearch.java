@@ -6,6 +6,8 @@ import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.SearchVersion;
+import io.clusterjar.search.index.Timeouts;
 import io.clusterjar.search.query.Match;
 import io.clusterjar.search.query.Query;
 import io.clusterjar.search.query.VectorClause;
@@ -18,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ShardSearch {
     private static final int WORK_PER_LOADED_FIELD = 8;
     private static final int BYTES_PER_WORK = 16;
+    private static final int DEFAULT_TIMEOUT_MS = 500;
 
     private record Candidate(Match match, @Nullable Datum sortKey) implements Ranked {
         @Override
@@ -50,6 +54,7 @@ final class ShardSearch {
     private final FieldLoader loader;
     private final @Nullable Field sortField;
     private final @Nullable Highlighter highlighter;
+    private boolean isPartial;
 
     ShardSearch(Call call, Index index, SearchRequest request) {
         this.call = call;
@@ -66,27 +71,64 @@ final class ShardSearch {
     }
 
     ShardHits run(Predicate<byte[]> keyFilter) {
-        List<Match> matches = query.run(
-                new VectorQueries(index),
+        VectorQueries vectors = new VectorQueries(index);
+        List<Match> matches = query.runUntilTimeout(
+                vectors,
                 request.isScored(),
                 document -> keyFilter.test(Bytes.latin1(document.key())),
                 call::hasMemoryFor);
+        isPartial = query.isPartial();
+        boolean isLate = exceedsShortTimeout(vectors.steps());
+        if (isLate && !request.options.returnsOnTimeout()) {
+            throw new CommandError(Timeouts.ERROR);
+        }
         VectorClause knn = query.knn();
         // The page of a KNN query is known only after the nearest documents of all shards are.
         boolean keepsAll = knn != null && call.clusterEnabled();
         Smallest<Candidate> best = new Smallest<>(keepsAll ? matches.size() : request.pageEnd(), Ranked.order(request));
         if (keepsAll || request.limit > 0) {
-            for (Match match : matches) {
-                best.offer(new Candidate(match, sortKey(match)));
-            }
+            untilTimeout(matches, match -> best.offer(new Candidate(match, sortKey(match))));
         }
         List<Hit> hits = new ArrayList<>();
-        for (Candidate candidate : best.sorted()) {
+        untilTimeout(best.sorted(), candidate -> {
             boolean mayBeOnPage = call.clusterEnabled() || hits.size() >= request.offset;
             hits.add(hit(candidate, knn, request.hasContent() && request.limit > 0 && mayBeOnPage));
-        }
+        });
+        Set<String> warnings = new LinkedHashSet<>(isPartial || isLate ? List.of(Timeouts.ERROR) : List.of());
+        warnings.addAll(query.warnings());
         return new ShardHits(
-                matches.size(), knn == null ? ShardHits.NOT_KNN : knn.k(), leadingFields(), hits, query.warnings());
+                matches.size(),
+                knn == null ? ShardHits.NOT_KNN : knn.k(),
+                leadingFields(),
+                hits,
+                List.copyOf(warnings),
+                isPartial,
+                query.scoreDivisor());
+    }
+
+    /**
+     * Returns true if the distances alone take longer than a timeout below the default. They are counted apart from
+     * the budget and never stop a search, so that a large index of vectors works with the default timeout.
+     */
+    private boolean exceedsShortTimeout(long distanceSteps) {
+        long timeoutMs = request.options.timeoutMs() < 0 ? index.config().timeoutMs() : request.options.timeoutMs();
+        return index.config().version() == SearchVersion.V8_8
+                && timeoutMs > 0
+                && timeoutMs < DEFAULT_TIMEOUT_MS
+                && distanceSteps > timeoutMs * Timeouts.STEPS_PER_MS;
+    }
+
+    /** Runs one phase. If a timeout may end it early, the next phase gets a new budget for what this one produced. */
+    private <T> void untilTimeout(List<T> items, Consumer<T> action) {
+        try {
+            items.forEach(action);
+        } catch (CommandError failure) {
+            if (!request.options.returnsOnTimeout() || !request.options.budget().isExhausted()) {
+                throw failure;
+            }
+            isPartial = true;
+            request.options.renewBudget();
+        }
     }
 
     private @Nullable Datum sortKey(Match match) {

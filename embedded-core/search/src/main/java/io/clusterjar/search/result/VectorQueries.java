@@ -7,6 +7,7 @@ import io.clusterjar.search.query.VectorClause;
 import io.clusterjar.search.query.VectorSearch;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.vector.Neighbor;
+import io.clusterjar.search.vector.VectorIndex;
 import io.clusterjar.search.vector.VectorOptions;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,13 @@ public final class VectorQueries implements VectorSearch {
     private static final String BATCH_SIZE = "BATCH_SIZE";
     private static final String BRUTE_FORCE = "ADHOC_BF";
 
+    private static final int COMPARED_BYTES_PER_STEP = 32;
+
+    /** About the vectors that Redis compares in a graph, where this search compares all of them. */
+    private static final int MAX_GRAPH_COMPARISONS = 1000;
+
     private final Index index;
+    private long steps;
 
     public VectorQueries(Index index) {
         this.index = index;
@@ -102,12 +109,29 @@ public final class VectorQueries implements VectorSearch {
 
     @Override
     public Neighbors nearest(VectorClause clause, int @Nullable [] candidateIds) {
+        count(clause, candidateIds == null ? Integer.MAX_VALUE : candidateIds.length);
         return toArrays(index.vectors(clause.field()).nearest(clause.blob(), clause.k(), candidateIds));
     }
 
     @Override
     public Neighbors within(VectorClause clause) {
+        count(clause, Integer.MAX_VALUE);
         return toArrays(index.vectors(clause.field()).within(clause.blob(), clause.radius()));
+    }
+
+    /** Returns the steps of a timeout that the distances so far are worth. */
+    long steps() {
+        return steps;
+    }
+
+    private void count(VectorClause clause, int candidates) {
+        VectorIndex vectors = index.vectors(clause.field());
+        VectorOptions options = vectors.options();
+        long compared = Math.min(candidates, vectors.size());
+        if (options.isHnsw() || options.isVamana()) {
+            compared = Math.min(compared, MAX_GRAPH_COMPARISONS);
+        }
+        steps += compared * options.blobBytes() / COMPARED_BYTES_PER_STEP;
     }
 
     private static Neighbors toArrays(List<Neighbor> neighbors) {

@@ -51,7 +51,7 @@ class SearchTest {
     @Test
     void shouldCollapseWhiteSpaceInASummary() {
         assertThat(send("FT.SEARCH i red RETURN 1 t SUMMARIZE SEPARATOR | HIGHLIGHT TAGS < >"))
-                .isEqualTo("[1, a, [t, <red> fox, <red> barn|]]");
+                .isEqualTo("[1, a, [t, <red> fox, <red> |]]");
     }
 
     @Test
