@@ -239,10 +239,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return internal.imported().username();
     }
 
-    /** Returns each directive of a {@code configFile(..)} that was not applied, as {@code file:line: text (reason)}. */
+    /**
+     * Returns each directive of a {@code configFile(..)} that was not applied, as {@code file:line: text (reason)}. A
+     * skipped module or module argument has no location.
+     */
     public List<String> overriddenDirectives() {
         return internal.launcher().nodes().stream()
-                .flatMap(node -> node.definition().config().imported().overridden().stream())
+                .map(node -> node.definition().config())
+                .flatMap(config -> Stream.concat(
+                        config.imported().overridden().stream(), config.skippedModuleDirectives().stream()))
                 .distinct()
                 .toList();
     }

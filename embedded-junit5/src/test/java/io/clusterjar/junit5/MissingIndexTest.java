@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.ServerVersion;
 import io.clusterjar.frameworks.DataCleanup;
 import io.clusterjar.frameworks.SavedIndexes;
 import java.io.IOException;
@@ -77,6 +78,17 @@ class MissingIndexTest {
 
             redis.node(0).execute(CREATE);
             assertThat(redis.describe()).doesNotContain("missing indexes");
+        }
+    }
+
+    @Test
+    void shouldReportAMissingIndexWhenTheErrorIsThatOfRedis88() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .version(ServerVersion.REDIS_8_8)
+                .modules(SEARCH)
+                .startStepped(1)) {
+            assertThatThrownBy(() -> redis.node(0).execute(SEARCH_ALL)).hasMessageContaining("SEARCH_INDEX_NOT_FOUND");
+            assertThat(redis.describe()).contains("No master has the index products");
         }
     }
 

@@ -128,9 +128,19 @@ class ModuleSelectionTest {
         }
     }
 
+    @Test
+    void shouldListASkippedCompanionOfRedisStack() throws IOException {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .configFile(file("redis.conf", "loadmodule rediscompat.so", "loadmodule rejson.so"))
+                .startStepped(1)) {
+            assertThat(redis.overriddenDirectives())
+                    .containsExactly("loadmodule rediscompat.so (clusterjar has no such module)");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            loadmodule redisgears.so        | native modules cannot be loaded. To start without
+            loadmodule custom.so            | native modules cannot be loaded. To start without
             loadmodule rejson.so DEPTH 3    | the argument DEPTH is not supported
             search-timeout soon             | couldn't be parsed into an integer
             search-timeot 1                 | did you mean search-timeout?

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 
 /** Explains the requests that failed for lack of a Search index, as long as the index is still missing. */
 final class IndexHints {
-    private static final Pattern ERROR = Pattern.compile("No such index (.+)|(.+): no such index");
+    private static final Pattern ERROR =
+            Pattern.compile("(?:No such index|SEARCH_INDEX_NOT_FOUND Index not found:) (.+)|(.+): no such index");
 
     private IndexHints() {}
 

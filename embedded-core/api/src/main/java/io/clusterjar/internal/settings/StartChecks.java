@@ -36,9 +36,17 @@ public final class StartChecks {
 
     private StartChecks() {}
 
-    /** Warns if a file's {@code replicaof} or {@code bind} is not applied, which is a mistake outside a test. */
+    /**
+     * Warns if a file's {@code replicaof} or {@code bind} is not applied, which is a mistake outside a test, and of
+     * skipped modules. A production node reports those with its ignored parameters.
+     */
     public static void warnOfDroppedDirectives(LaunchSpec launch) {
-        for (String directive : launch.definitions().get(0).config().imported().warnings()) {
+        ServerConfig config = launch.definitions().get(0).config();
+        if (!launch.production()) {
+            config.skippedModuleDirectives().forEach(directive -> LazyLogger.of(StartChecks.class)
+                    .log(Level.WARNING, launch.name() + ": not applied: " + directive));
+        }
+        for (String directive : config.imported().warnings()) {
             LazyLogger.of(StartChecks.class)
                     .log(
                             Level.WARNING,
