@@ -48,7 +48,7 @@ public final class Batch {
             if (rows.isEmpty()) {
                 throw new CommandError(failure.text());
             }
-            endWithWarning(failure.text());
+            endWithWarning(version.errorText(failure.text()));
         } catch (CommandError failure) {
             boolean keepsRows = warnsOfTimeout || (!rows.isEmpty() && !config.failsOnTimeout());
             if (!work.isAborted() || !keepsRows) {

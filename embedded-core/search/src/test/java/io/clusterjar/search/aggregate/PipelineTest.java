@@ -88,6 +88,16 @@ class PipelineTest {
         }
     }
 
+    @Test
+    void shouldWarnWithTheErrorCodeWhenALaterRowLacksAValue() {
+        try (Deployment redis = letters(new Deployment(Topology.STANDALONE))) {
+            redis.write("HSET d s d");
+            redis.send("HELLO 3");
+
+            assertThat(redis.aggregate("APPLY @n*2 AS m")).contains("warning=[SEARCH_VALUE_NOT_FOUND Could not find");
+        }
+    }
+
     private static Deployment letters(Deployment redis) {
         redis.write(
                 "FT.CREATE i SCHEMA n NUMERIC SORTABLE s TEXT SORTABLE",
