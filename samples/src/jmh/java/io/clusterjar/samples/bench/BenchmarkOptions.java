@@ -31,7 +31,7 @@ record BenchmarkOptions(
             Usage: java -cp clusterjar-samples.jar io.clusterjar.samples.bench.Benchmarks [OPTION]... [SECTION]...
 
             Sections (default: all): cold, warm, clock, reshard, sweep, cpu, eval, script, memory, throughput, data,
-            jvm, virtual, gossip, application, chronicle, edge, site, search
+            jvm, virtual, gossip, application, chronicle, edge, site, search, vectorset
 
               --baseline JARS       In the sections up to memory, also measure another clusterjar version, given as a
                                     class path of its own jars
@@ -62,7 +62,8 @@ record BenchmarkOptions(
         CHRONICLE,
         EDGE,
         SITE,
-        SEARCH;
+        SEARCH,
+        VECTORSET;
 
         String id() {
             return name().toLowerCase(Locale.ROOT);
