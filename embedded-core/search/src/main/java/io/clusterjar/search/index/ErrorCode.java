@@ -48,9 +48,10 @@ enum ErrorCode {
             "HIGHLIGHT/SUMMARIZE is not",
             "Cannot use HIGHLIGHT",
             "LOAD cannot be applied",
+            "`COLLECT` is unavailable",
             "Invalid JSONPath"),
     LIMIT_OVER(
-            "(LIMIT|OFFSET) exceeds maximum",
+            "(LIMIT|OFFSET|LIMIT offset|LIMIT count) exceeds maximum",
             "The `offset` of the LIMIT",
             "INDEX_CURSOR_LIMIT of",
             "Number of worker threads",
