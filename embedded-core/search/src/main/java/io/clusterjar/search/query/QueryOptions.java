@@ -128,7 +128,7 @@ public final class QueryOptions {
                         + " Enable it with `CONFIG SET search-enable-unstable-features yes`");
     }
 
-    /** Reads the option at an index. Returns the index after it, or the same index if it is not one of these options. */
+    /** Reads the option at an index. Returns the index after it, or the same index if it is none of these options. */
     public int parse(Args args, int index) {
         Arguments values = valuesAfter(args, index);
         String option = args.text(index).toUpperCase(Locale.ROOT);

@@ -54,7 +54,7 @@ public record Ranking(long total, List<Hit> page, List<String> warnings) {
     /** Makes a score of BM25STD.NORM relative to the best of all shards instead of the best of its own. */
     private static Hit divided(Found found, double bestScore) {
         Hit hit = found.hit();
-        if (bestScore == 0 || found.divisor() == bestScore) {
+        if (bestScore == 0 || found.divisor() == 0 || found.divisor() == bestScore) {
             return hit;
         }
         double score = hit.score() * found.divisor();

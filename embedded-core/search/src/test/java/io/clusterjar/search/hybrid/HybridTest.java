@@ -9,6 +9,11 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.simulation.Simulation;
+import io.clusterjar.simulation.client.SimulatedClient;
+import io.clusterjar.simulation.plan.FaultMix;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -66,8 +71,8 @@ class HybridTest {
                         client,
                         FOX + "YIELD_SCORE_AS ts VSIM @v $q KNN 4 K 2 EF_RUNTIME 5 YIELD_SCORE_AS vs"
                                 + " COMBINE LINEAR 6 ALPHA 1 BETA 4 YIELD_SCORE_AS all"))
-                .isEqualTo(
-                        "[[__key, c, vs, 1, all, 4], [__key, b, ts, 0.5, vs, 0.5, all, 2.5], [__key, a, ts, 1, all, 1]]");
+                .isEqualTo("[[__key, c, vs, 1, all, 4], [__key, b, ts, 0.5, vs, 0.5, all, 2.5],"
+                        + " [__key, a, ts, 1, all, 1]]");
     }
 
     @Test
@@ -97,8 +102,8 @@ class HybridTest {
             fill(clusterClient);
 
             assertThat(rows(clusterClient, query))
-                    .isEqualTo(
-                            "[[__key, b, __score, 0.666666666667], [__key, a, __score, 0.5], [__key, c, __score, 0.5]]");
+                    .isEqualTo("[[__key, b, __score, 0.666666666667],"
+                            + " [__key, a, __score, 0.5], [__key, c, __score, 0.5]]");
             for (String other : List.of(
                     "SEARCH *=>[KNN~1~@v~$q] VSIM @v $q KNN 2 K 1 LOAD 3 @__key AS id",
                     "SEARCH none VSIM @v $q KNN 4 K 3 SHARD_K_RATIO 0.1")) {
@@ -244,6 +249,27 @@ class HybridTest {
         List<?> reply = (List<?>) send(client, "FT.HYBRID i " + FOX + "VSIM @v $q PARAMS 2 q 0");
 
         assertThat(Double.parseDouble((String) reply.get(7))).isPositive();
+    }
+
+    @Test
+    void shouldRepeatTheExecutionTimeWhenASimulationRepeats() {
+        List<Double> times = new ArrayList<>();
+        Simulation simulation = Simulation.of(EmbeddedCluster.builder()
+                        .version(ServerVersion.REDIS_8_8)
+                        .modules(RedisModule.SEARCH))
+                .faults(FaultMix.none())
+                .duration(Duration.ofSeconds(2))
+                .workload(run -> {
+                    SimulatedClient reader = run.client("reader");
+                    reader.execute(
+                            "FT.CREATE i SCHEMA v VECTOR FLAT 6 TYPE UINT8 DIM 1 DISTANCE_METRIC L2".split(" ", 0));
+                    Object reply = reader.execute("FT.HYBRID i SEARCH fox VSIM @v $q PARAMS 2 q 0".split(" ", 0));
+                    times.add(Double.parseDouble(String.valueOf(((List<?>) reply).get(7))));
+                });
+
+        assertThat(simulation.runSeed(1).traceHash())
+                .isEqualTo(simulation.runSeed(1).traceHash());
+        assertThat(times).hasSize(2).containsOnly(times.get(0)).allMatch(time -> time > 0);
     }
 
     @Test
