@@ -41,6 +41,7 @@ public final class Query {
         this.options = options;
         this.root = root;
         collect(root);
+        LanguageCheck.check(index, options, root);
     }
 
     /** Parses a query, adds the filters of its options and expands its words. */
