@@ -81,7 +81,17 @@ final class Excerpts {
         while (end > 0 && !Tokenizer.isSeparator(head.charAt(end - 1))) {
             end--;
         }
-        return head.substring(0, end).stripTrailing();
+        String whole = head.substring(0, end).stripTrailing();
+        return whole.isEmpty() ? withoutLastCharacter(head) : whole;
+    }
+
+    /** Removes the last UTF-8 character, which may be incomplete. Each char of the text is one byte. */
+    private static String withoutLastCharacter(String text) {
+        int end = text.length() - 1;
+        while (end > 0 && (text.charAt(end) & 0xc0) == 0x80) {
+            end--;
+        }
+        return text.substring(0, end);
     }
 
     private static List<Fragment> best(List<Mark> marks, Summary summary) {

@@ -98,7 +98,8 @@ final class Highlighter {
             return marks;
         }
         request.options.budget().spend(text.length());
-        List<Token> tokens = Tokenizer.tokenize(text, document.language(), index.schema().stopWords());
+        List<Token> tokens =
+                Tokenizer.tokenize(text, document.language(), index.schema().stopWords());
         for (int i = 0; i < tokens.size(); i++) {
             Token token = tokens.get(i);
             if (matches(token.term(), field, document, terms)) {

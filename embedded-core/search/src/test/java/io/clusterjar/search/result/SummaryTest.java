@@ -49,6 +49,11 @@ class SummaryTest {
         assertThat(summary("small harbour", "-ferry", 3)).isEqualTo("small harbour");
     }
 
+    @Test
+    void shouldCutBetweenCharactersWhenTheStartOfTheTextIsOneLongWord() {
+        assertThat(summary("x" + "港".repeat(50), "-ferry", 3)).isEqualTo("x" + "港".repeat(19));
+    }
+
     private String summary(String text, String query, int length) {
         client.execute("FLUSHALL");
         client.execute("FT.CREATE", "i", "SCHEMA", "t", "TEXT");
