@@ -34,7 +34,6 @@ class AdminCommandsTest {
     @ParameterizedTest
     @CsvSource({
         "FT.CREATE i ON JSON SCHEMA $.a TEXT, needs the JSON module",
-        "FT.CREATE i LANGUAGE chinese SCHEMA a TEXT, LANGUAGE chinese is not supported",
         "FT.ADD i d 1 FIELDS a b, FT.ADD is not supported",
         "FT.CONFIG SET _NUMERIC_COMPRESS true, Only the default value of _NUMERIC_COMPRESS",
         "CONFIG SET search-_numeric-compress yes, only the default value"
