@@ -122,15 +122,7 @@ final class Pipeline {
     }
 
     private Stage source(List<ShardRows> shards) {
-        List<ShardRows.Document> merged = new ArrayList<>();
-        shards.forEach(shard -> merged.addAll(shard.rows()));
-        long nearest = shards.stream().mapToLong(ShardRows::nearest).max().orElse(-1);
-        if (nearest >= 0) {
-            merged.sort(Comparator.comparingDouble(ShardRows.Document::distance));
-            merged.subList((int) Math.min(nearest, merged.size()), merged.size())
-                    .clear();
-        }
-        Queue<ShardRows.Document> documents = new ArrayDeque<>(merged);
+        Queue<ShardRows.Document> documents = new ArrayDeque<>(RowMerger.merge(shards));
         Stage source = () -> {
             ShardRows.Document document = documents.poll();
             if (document == null) {

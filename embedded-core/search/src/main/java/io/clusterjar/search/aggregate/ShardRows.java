@@ -12,8 +12,15 @@ import java.util.Map;
  * @param nearest the K of a KNN query, or -1
  * @param rows the matching documents, in the order of their numbers
  * @param warnings the warnings of the query; {@link Timeouts#ERROR} means that rows are missing
+ * @param scoreDivisor the best score of the shard if BM25STD.NORM has divided {@code __score} by it, otherwise 0
  */
-public record ShardRows(List<String> columns, long nearest, List<Document> rows, List<String> warnings) {
+public record ShardRows(
+        List<String> columns, long nearest, List<Document> rows, List<String> warnings, double scoreDivisor) {
+    /** Creates rows whose scores are final. */
+    public ShardRows(List<String> columns, long nearest, List<Document> rows, List<String> warnings) {
+        this(columns, nearest, rows, warnings, 0);
+    }
+
     /**
      * One matching document.
      *

@@ -57,7 +57,8 @@ final class ShardStep {
         }
         warnings.addAll(query.warnings());
         VectorClause knn = query.knn();
-        return new ShardRows(List.copyOf(columns), knn == null ? -1 : knn.k(), rows, List.copyOf(warnings));
+        return new ShardRows(
+                List.copyOf(columns), knn == null ? -1 : knn.k(), rows, List.copyOf(warnings), query.scoreDivisor());
     }
 
     private void addRows(Predicate<byte[]> keyFilter, Set<String> columns, List<ShardRows.Document> rows) {

@@ -43,6 +43,7 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
             out.number(row.distance());
         });
         out.texts(rows.warnings());
+        out.number(rows.scoreDivisor());
     }
 
     static ShardRows read(StepReader in) {
@@ -50,6 +51,7 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
                 in.texts(),
                 in.integer(),
                 in.list(() -> new ShardRows.Document(in.fields(), in.texts(), in.number())),
-                in.texts());
+                in.texts(),
+                in.number());
     }
 }

@@ -76,6 +76,13 @@ class ScorersTest {
             assertThat(send(client, "FT.SEARCH i fox LIMIT 2 1 EXPLAINSCORE" + options))
                     .asString()
                     .contains("Final BM25 0.07 / best score 0.29");
+            assertThat(send(client, "FT.AGGREGATE i fox ADDSCORES SCORER BM25STD.NORM SORTBY 1 @__score"))
+                    .hasToString("[3, [__score, 0.25], [__score, 0.5], [__score, 1]]");
+            assertThat(
+                            send(
+                                    client,
+                                    "FT.AGGREGATE i fox=>[KNN~2~@v~$q~AS~d] ADDSCORES SCORER BM25STD.NORM PARAMS 2 q 0 DIALECT 2"))
+                    .hasToString("[2, [d, 0, __score, 0.5], [d, 1, __score, 1]]");
             assertThat(send(client, "FT.HYBRID i SEARCH fox SCORER BM25STD.NORM" + HYBRID))
                     .asString()
                     .contains("[[__key, c, __score, 1], [__key, b, __score, 0.5], [__key, a, __score, 0.25]]");
