@@ -11,14 +11,13 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Numbers;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
-import io.clusterjar.search.index.SearchVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * FT.AGGREGATE and FT.CURSOR on one node. A cluster calls {@link #parse} and {@link #shard} on every master, and
- * {@link #finish} on the node of the client.
+ * FT.AGGREGATE and FT.CURSOR on one node. A cluster calls {@link #parse} and {@link #shardUntilTimeout} on every
+ * master, and {@link #finish} on the node of the client.
  */
 public final class AggregateCommands implements CommandGroup {
     private enum Command implements CommandDefinition {
@@ -57,34 +56,29 @@ public final class AggregateCommands implements CommandGroup {
         return AggregateRequest.parse(call.args(), 2, indexes.config());
     }
 
-    /** Matches and loads this node's documents whose keys pass the filter. */
-    public ShardRows shard(Call call, AggregateRequest request, Predicate<byte[]> keyFilter) {
-        return shardStep(call, request).run(keyFilter, false);
+    /**
+     * Matches and loads this node's documents whose keys pass the filter. If the configuration allows it, a timeout
+     * ends the rows with a warning, which the final step turns into an error if its reply cannot carry it.
+     */
+    public ShardRows shardUntilTimeout(Call call, AggregateRequest request, Predicate<byte[]> keyFilter) {
+        return new ShardStep(call, request, indexes.requireForQuery(call, request.indexName())).run(keyFilter);
     }
 
     /**
-     * Works like {@link #shard}, but returns the rows before a timeout with a warning if the configuration allows that.
-     * {@link #finish} and {@link #evaluate} turn the warning into an error if their reply cannot carry it.
+     * Runs the whole pipeline over the rows of all shards, without a cursor and without replying.
+     *
+     * @param hasWarnings true if the reply has a place for warnings
      */
-    public ShardRows shardUntilTimeout(Call call, AggregateRequest request, Predicate<byte[]> keyFilter) {
-        return shardStep(call, request).run(keyFilter, returnsOnTimeout());
-    }
-
-    private ShardStep shardStep(Call call, AggregateRequest request) {
-        return new ShardStep(call, request, indexes.requireForQuery(call, request.indexName()));
-    }
-
-    /** Runs the whole pipeline over the rows of all shards, without a cursor and without replying. */
-    public Batch evaluate(Call call, AggregateRequest request, List<ShardRows> shards) {
-        return evaluate(call, request, shards, hasWarnings(call));
-    }
-
-    /** Runs the whole pipeline for a reply that may have a place for warnings in RESP2 too. */
     public Batch evaluate(Call call, AggregateRequest request, List<ShardRows> shards, boolean hasWarnings) {
         Work work = finalWork(call, request, shards);
         Pipeline pipeline = pipeline(request, shards, work);
         long maxRows = indexes.config().maxAggregateResults();
-        return new Batch(pipeline, maxRows, work, indexes.config(), hasWarnings && returnsOnTimeout());
+        return new Batch(
+                pipeline,
+                maxRows,
+                work,
+                indexes.config(),
+                hasWarnings && request.options().returnsOnTimeout());
     }
 
     private Pipeline pipeline(AggregateRequest request, List<ShardRows> shards, Work work) {
@@ -99,11 +93,6 @@ public final class AggregateCommands implements CommandGroup {
         return new Work(call, steps);
     }
 
-    private boolean returnsOnTimeout() {
-        return indexes.config().version() != SearchVersion.V8_0
-                && !indexes.config().failsOnTimeout();
-    }
-
     private static boolean hasWarnings(Call call) {
         return call.reply().out().version() != 2;
     }
@@ -111,7 +100,7 @@ public final class AggregateCommands implements CommandGroup {
     /** Runs the pipeline over the rows of all shards, and replies with its result or the first part of it. */
     public CallOutcome finish(Call call, AggregateRequest request, List<ShardRows> shards) {
         if (!request.withCursor()) {
-            evaluate(call, request, shards).write(call.reply());
+            evaluate(call, request, shards, hasWarnings(call)).write(call.reply());
             return call.reply().done();
         }
         Work work = finalWork(call, request, shards);
@@ -175,7 +164,7 @@ public final class AggregateCommands implements CommandGroup {
         if (rows > 0) {
             cursor.rowsPerRead = rows;
         }
-        cursor.work.renew(call, indexes.config().budget(cursor.timeoutMs));
+        cursor.work.renew(call, indexes.config().budget(cursor.options.timeoutMs()));
         return read(call, cursor);
     }
 
@@ -192,9 +181,9 @@ public final class AggregateCommands implements CommandGroup {
 
     /** Replies with the next rows. The cursor stays open only if the read succeeds and more rows may follow. */
     private CallOutcome read(Call call, Cursor cursor) {
-        boolean warnsOfTimeout = hasWarnings(call) && returnsOnTimeout();
+        boolean warnsOfTimeout = hasWarnings(call) && cursor.options.returnsOnTimeout();
         if (warnsOfTimeout) {
-            cursor.work.allowOvertime(indexes.config().budget(cursor.timeoutMs));
+            cursor.work.allowOvertime(indexes.config().budget(cursor.options.timeoutMs()));
         }
         Batch batch = new Batch(cursor.pipeline, cursor.rowsPerRead, cursor.work, indexes.config(), warnsOfTimeout);
         call.reply().array(2);

@@ -2,6 +2,7 @@ package io.clusterjar.search.aggregate;
 
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.search.index.Index;
+import io.clusterjar.search.query.QueryOptions;
 import org.jspecify.annotations.Nullable;
 
 /** An aggregation between two reads. It returns the documents as they were when it was opened. */
@@ -11,7 +12,7 @@ final class Cursor {
     final Pipeline pipeline;
     final Work work;
     final long maxIdleMs;
-    final long timeoutMs;
+    final QueryOptions options;
     long rowsPerRead;
     Timers.@Nullable Timer expiry;
 
@@ -21,7 +22,7 @@ final class Cursor {
         this.pipeline = pipeline;
         this.work = work;
         this.maxIdleMs = request.cursorIdleMs();
-        this.timeoutMs = request.options().timeoutMs();
+        this.options = request.options();
         this.rowsPerRead = request.cursorRows();
     }
 }

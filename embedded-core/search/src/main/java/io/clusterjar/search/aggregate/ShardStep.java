@@ -42,15 +42,15 @@ final class ShardStep {
         work = new Work(call, request.options().budget());
     }
 
-    /** Returns the rows. With {@code keepsPartialRows}, a timeout ends them with a warning instead of an error. */
-    ShardRows run(Predicate<byte[]> keyFilter, boolean keepsPartialRows) {
+    /** Returns the rows. If the configuration allows it, a timeout ends them with a warning instead of an error. */
+    ShardRows run(Predicate<byte[]> keyFilter) {
         Set<String> columns = new LinkedHashSet<>(plan.columns());
         List<ShardRows.Document> rows = new ArrayList<>();
         Set<String> warnings = new LinkedHashSet<>();
         try {
             addRows(keyFilter, columns, rows);
         } catch (CommandError failure) {
-            if (!keepsPartialRows || !work.isAborted()) {
+            if (!request.options().returnsOnTimeout() || !work.isAborted()) {
                 throw failure;
             }
             warnings.add(Timeouts.ERROR);
@@ -64,7 +64,11 @@ final class ShardStep {
     private void addRows(Predicate<byte[]> keyFilter, Set<String> columns, List<ShardRows.Document> rows) {
         VectorClause knn = query.knn();
         Predicate<Document> isVisible = document -> keyFilter.test(Bytes.latin1(document.key()));
-        List<Match> matches = query.run(new VectorQueries(index), request.addsScores(), isVisible, call::hasMemoryFor);
+        List<Match> matches =
+                query.runUntilTimeout(new VectorQueries(index), request.addsScores(), isVisible, call::hasMemoryFor);
+        if (query.isPartial()) {
+            work.renew(call, request.options().budget());
+        }
         long needed = knn == null && !request.countsAll() ? rowsToRead() : Long.MAX_VALUE;
         for (Match match : matches.subList(0, (int) Math.min(needed, matches.size()))) {
             Map<String, Datum> fields = fields(match);

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,6 +72,25 @@ class AggregateTimeoutTest {
             }
             assertThat(rows).hasSize(DOCUMENTS).doesNotHaveDuplicates();
             assertThat(part(read.get(0), "warning")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReturnTheMatchesBeforeATimeoutOfTheQuery(Topology topology) {
+        try (Deployment redis = numbers(new Deployment(topology))) {
+            int documents = 1000;
+            IntStream.range(0, documents).forEach(n -> redis.write("HSET {one}" + n + " n " + n));
+            String query = IntStream.rangeClosed(1, 500)
+                    .mapToObj(n -> "(-@n==-" + n + ")")
+                    .collect(Collectors.joining());
+            String request = "FT.AGGREGATE i " + query + " DIALECT 2 TIMEOUT 1";
+
+            assertThatThrownBy(() -> redis.send(request)).hasMessageContaining(TIMEOUT);
+            redis.send("HELLO 3");
+            Object reply = redis.send(request);
+            assertThat(part(reply, "warning")).isEqualTo(List.of(TIMEOUT));
+            assertThat(part(reply, "results")).hasSizeBetween(DOCUMENTS + 1, documents - 1);
         }
     }
 
