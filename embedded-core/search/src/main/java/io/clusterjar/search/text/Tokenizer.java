@@ -17,13 +17,6 @@ public final class Tokenizer {
 
     private Tokenizer() {}
 
-    /** Returns the words of a text in order, without the stop words. */
-    public static List<Token> tokenize(String text, StopWords stopWords) {
-        List<Token> tokens = new ArrayList<>();
-        forEach(text, stopWords, tokens::add);
-        return tokens;
-    }
-
     /** Returns the words of a document's text in order, without the stop words. */
     public static List<Token> tokenize(String text, Language language, StopWords stopWords) {
         List<Token> tokens = new ArrayList<>();

@@ -63,7 +63,7 @@ class TextAnalysisTest {
 
     @Test
     void shouldReportOffsetsOfWordsWithEscapes() {
-        assertThat(Tokenizer.tokenize("The A\\-b, c", StopWords.DEFAULT))
+        assertThat(Tokenizer.tokenize("The A\\-b, c", Language.ENGLISH, StopWords.DEFAULT))
                 .containsExactly(new Token("a-b", 4, 8), new Token("c", 10, 11));
     }
 
@@ -77,7 +77,7 @@ class TextAnalysisTest {
             assertThat(Tokenizer.tokenize(text, Language.CHINESE, StopWords.NONE))
                     .allMatch(token -> token.start() < token.end() && token.end() <= text.length());
             int end = -1;
-            for (Token token : Tokenizer.tokenize(text, StopWords.NONE)) {
+            for (Token token : Tokenizer.tokenize(text, Language.ENGLISH, StopWords.NONE)) {
                 assertThat(token.start()).isGreaterThan(end);
                 end = token.end();
                 assertThat(Phonetics.encode(token.term())).hasSizeLessThanOrEqualTo(4);
