@@ -20,6 +20,7 @@ import io.clusterjar.search.index.Definitions;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.index.Parameter;
 import io.clusterjar.search.index.SearchVersion;
+import io.clusterjar.search.index.WaitingCommands;
 import io.clusterjar.search.profile.ProfileCommands;
 import io.clusterjar.search.result.ExplainCommands;
 import io.clusterjar.search.result.SearchCommands;
@@ -107,6 +108,7 @@ public final class SearchModule implements ServerModule {
                 commands.replaceAll(group -> new ClusterCommands(group, indexes, boundary.around(shards)));
             }
             commands.replaceAll(boundary::around);
+            commands.replaceAll(group -> new WaitingCommands(group, context));
         }
 
         @Override

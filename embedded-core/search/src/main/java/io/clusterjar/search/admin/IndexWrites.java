@@ -7,12 +7,10 @@ import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.schema.Schema;
-import java.util.ArrayList;
 import java.util.List;
 
 /** {@code FT.CREATE}, {@code FT.ALTER} and the commands that drop an index. */
@@ -36,7 +34,7 @@ final class IndexWrites {
         }
         String name = call.args().text(1);
         if (!indexes.hasIndex(name)) {
-            indexes.create(Schema.parse(name, call.args().texts(2)), !call.mustObey());
+            indexes.create(call, Schema.parse(name, call.args().texts(2)));
             Requests.propagateAs(call, "_FT._CREATEIFNX");
         } else if (strictness == Strictness.STRICT) {
             throw new CommandError("Index already exists");
@@ -108,25 +106,18 @@ final class IndexWrites {
         if (deletes && !mustKeep && call.db().index() != 0) {
             throw new CommandError("Cannot delete the documents of an index from db != 0");
         }
-        if (deletes && !mustKeep) {
-            indexes.require(call, index.name()); // An incomplete index does not know all its documents.
-        }
+        List<String> keys = deletes && !mustKeep ? indexes.requireKeys(call, index.name()) : List.of();
         indexes.drop(index);
-        if (deletes && !mustKeep) {
-            deleteDocuments(call, index);
-        }
+        deleteKeys(call, keys);
         call.dirty(1);
         call.propagateAs(Bytes.latin1("_FT._DROPINDEXIFX"), Bytes.latin1(index.name()), Bytes.latin1(KEEP_DOCUMENTS));
         return call.reply().ok();
     }
 
-    private static void deleteDocuments(Call call, Index index) {
-        List<byte[]> keys = new ArrayList<>();
-        for (Document document : index.documents()) {
-            keys.add(Bytes.latin1(document.key()));
-        }
+    private static void deleteKeys(Call call, List<String> keys) {
         Database db = call.db(0);
-        for (byte[] key : keys) {
+        for (String name : keys) {
+            byte[] key = Bytes.latin1(name);
             if (call.writeEntry(db, key) != null && call.remove(db, key)) {
                 call.changed(db, key, KeyEvent.GENERIC, "del");
                 call.propagateFirst(Bytes.latin1("DEL"), key);

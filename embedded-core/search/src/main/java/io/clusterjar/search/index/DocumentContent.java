@@ -1,7 +1,6 @@
 package io.clusterjar.search.index;
 
 import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldOption;
@@ -16,10 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that one key adds to an index. All fields are read and checked before the index changes. */
 final class DocumentContent {
-    /** The work limit of one document. An entry in the index costs one unit, and so do 16 bytes of a value. */
-    static final long MAX_UNITS = 10_000_000;
-
-    private static final int BYTES_PER_UNIT = 16;
     private static final @Nullable Datum[] NO_SORT_VALUES = {};
     private static final double[] @Nullable [] NO_NUMBERS = {};
 
@@ -32,8 +27,7 @@ final class DocumentContent {
 
     private final Index index;
     private final Source source;
-    private final StepBudget budget =
-            new StepBudget(MAX_UNITS, "A document is limited to " + MAX_UNITS + " units of indexing work");
+    private final DocumentBudget budget = new DocumentBudget();
 
     private @Nullable Datum[] sortValues = NO_SORT_VALUES;
     private double[] @Nullable [] numbers = NO_NUMBERS;
@@ -52,6 +46,11 @@ final class DocumentContent {
         Language ownLanguage = languageName == null ? null : Language.of(languageName.text());
         language = ownLanguage == null ? schema.language() : ownLanguage;
         text = new TextContent(index, language, budget);
+    }
+
+    /** Returns the work of reading this document. */
+    long steps() {
+        return budget.spent();
     }
 
     /** Returns the values of the sortable fields by field number. The array is empty if there are none. */
@@ -124,7 +123,7 @@ final class DocumentContent {
     private boolean readVectors(Field field) {
         byte[][] vectors = source.vectors(field, index.vectors(field));
         if (vectors != null && vectors.length > 0) {
-            budget.spend(vectors.length * (1L + vectors[0].length / BYTES_PER_UNIT));
+            budget.spend(vectors.length * (1L + vectors[0].length / DocumentBudget.BYTES_PER_STEP));
             index.memory.reserve((long) vectors.length * (IndexMemory.ENTRY_BYTES + vectors[0].length));
             additions.add(document -> index.vectors(field).add(document.id(), vectors));
         }
@@ -137,7 +136,7 @@ final class DocumentContent {
             return false;
         }
         for (String value : values) {
-            budget.spend(1 + value.length() / BYTES_PER_UNIT);
+            budget.spend(1 + value.length() / DocumentBudget.BYTES_PER_STEP);
             index.memory.reserve(IndexMemory.ENTRY_BYTES + value.length());
         }
         if (field.has(FieldOption.SORTABLE) && !values.isEmpty()) {
@@ -155,9 +154,12 @@ final class DocumentContent {
         switch (field.type()) {
             case TEXT -> text.add(field, values);
             case TAG -> {
-                List<String> tags = Tags.split(field, values);
-                budget.spend(tags.size());
-                index.memory.reserve((long) tags.size() * IndexMemory.ENTRY_BYTES);
+                List<String> tags = new ArrayList<>();
+                Tags.forEach(field, values, tag -> {
+                    budget.spend(1);
+                    index.memory.reserve(IndexMemory.ENTRY_BYTES);
+                    tags.add(tag);
+                });
                 additions.add(document -> data.addTags(document, tags));
             }
             case GEO -> {
@@ -171,6 +173,9 @@ final class DocumentContent {
             }
             case GEOSHAPE -> {
                 for (String value : values) {
+                    if (value.chars().filter(c -> c == ',').count() >= Shape.MAX_POINTS) {
+                        throw new DocumentLimitException("A shape is limited to " + Shape.MAX_POINTS + " points");
+                    }
                     Shape shape = Shape.parse(value, field);
                     additions.add(document -> data.addShape(document, shape));
                 }

@@ -24,11 +24,12 @@ final class FieldData {
     final Postings<PlacedShape> shapes = new Postings<>();
     final Postings<Document> missing = new Postings<>();
     final @Nullable VectorIndex vectors;
-    final IndexErrors errors = new IndexErrors();
+    final IndexErrors errors;
 
     record PlacedShape(Document document, Shape shape) {}
 
-    FieldData(Field field) {
+    FieldData(Field field, IndexErrors errors) {
+        this.errors = errors;
         vectors = field.type() == FieldType.VECTOR ? new VectorIndex(field.vector()) : null;
     }
 

@@ -33,6 +33,11 @@ final class HashSource implements Source {
     }
 
     @Override
+    public boolean has(Field field) {
+        return hash.contains(Bytes.latin1(field.identifier()));
+    }
+
+    @Override
     public @Nullable List<String> strings(Field field) {
         byte[] value = get(field.identifier());
         return value == null ? null : List.of(Bytes.text(value));

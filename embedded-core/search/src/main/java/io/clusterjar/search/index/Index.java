@@ -28,8 +28,8 @@ public final class Index {
     private final Synonyms synonyms;
     private final SearchConfig config;
     final IndexMemory memory;
-    private final Postings<Document> documents = new Postings<>();
-    private final Map<String, Document> documentsByKey = new HashMap<>();
+    private Postings<Document> documents = new Postings<>();
+    private Map<String, Document> documentsByKey = new HashMap<>();
     private final NavigableMap<String, TermPostings> terms = new TreeMap<>();
     private final List<FieldData> fields = new ArrayList<>();
     private final IndexErrors errors = new IndexErrors();
@@ -61,7 +61,7 @@ public final class Index {
         schema = extended;
         for (Field field :
                 extended.fields().subList(fields.size(), extended.fields().size())) {
-            fields.add(new FieldData(field));
+            fields.add(new FieldData(field, new IndexErrors()));
         }
     }
 
@@ -93,6 +93,20 @@ public final class Index {
                 field.vectors.remove(document.id());
             }
         }
+    }
+
+    /** Removes all documents. The failures and the newest ID stay. */
+    void clear() {
+        terms.clear();
+        documents = new Postings<>();
+        documentsByKey = new HashMap<>();
+        for (Field field : schema.fields()) {
+            fields.set(field.number(), new FieldData(field, errors(field)));
+        }
+        documentsByLanguage.clear();
+        totalLength = 0;
+        recordCount = 0;
+        positionCount = 0;
     }
 
     private void count(Document document, long sign) {

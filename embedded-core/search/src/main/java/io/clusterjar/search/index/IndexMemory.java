@@ -25,6 +25,10 @@ final class IndexMemory {
         this.isOptional = isOptional;
     }
 
+    boolean isOptional() {
+        return isOptional;
+    }
+
     /** Throws {@link OutOfMemoryError} at the limit, so that callers handle it like a failed allocation. */
     void reserve(long bytes) {
         if (!(isOptional ? memory.canStore(bytes) : memory.canAllocate(bytes))) {

@@ -1,153 +1,292 @@
 package io.clusterjar.search.index;
 
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.store.Database;
-import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
-import io.clusterjar.engine.store.ValueType;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.json.JsonDocument;
-import io.clusterjar.search.expression.Datum;
-import io.clusterjar.search.expression.Expression;
-import io.clusterjar.search.expression.ExpressionException;
 import io.clusterjar.search.schema.Field;
-import io.clusterjar.search.schema.FieldType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one index equal to the keys of a database. A key or hash field that has expired is left out before the node
- * deletes it, because a replica waits for its master to do so. Used only on the node's thread.
+ * Keeps one index equal to the keys of a database. A write is indexed at once, unless there is a {@link Backlog}, which
+ * the owner works off with {@link #work}. A key or hash field that has expired is left out before the node deletes it,
+ * because a replica waits for its master to do so. Used only on the node's thread.
  */
 final class Indexer {
+    /** With more refreshes waiting, one scan replaces them all. */
+    static final int MAX_REFRESHES = 4096;
+
     private static final int MAX_ID = Integer.MAX_VALUE - 1;
-    private static final String KEY_PROPERTY = "__key";
+
+    /** The cost of looking up a key, in the steps of {@link DocumentContent}. */
+    private static final int STEPS_PER_KEY = 3;
 
     private final Index index;
+    private final DocumentReader reader;
     private final NavigableSet<Document> expiring = new TreeSet<>(
             Comparator.<Document>comparingLong(document -> document.deadlineMs).thenComparingInt(Document::id));
 
     /** The keys that are indexed without something that has expired. It returns if the clock is set back. */
     private final NavigableSet<String> withExpiredData = new TreeSet<>();
 
-    private long latestMs;
-
-    /** The key at which a scan ran out of memory. The next command that uses the index resumes there. */
-    private @Nullable String scanResumesAt;
-
     /** The keys that are left out for lack of memory. The next command that uses the index retries them. */
     private final NavigableSet<String> postponed = new TreeSet<>();
 
+    /** The keys that exceed a limit, with the reason. They are left out until they change. */
+    private final NavigableMap<String, String> refused = new TreeMap<>();
+
+    private Backlog backlog = new Backlog();
+    private boolean listingLacksMemory;
+    private boolean isAbandoned;
+    private long latestMs;
+    private long spentSteps;
+    private long doneCount;
+
+    // How much of the definition covers all keys, once the backlog is done.
+    private boolean hasScanned;
+    private int appliedFieldCount;
+    private int appliedSynonymCount;
+
     Indexer(Index index) {
         this.index = index;
+        reader = new DocumentReader(index);
     }
 
     Index index() {
         return index;
     }
 
-    /** Returns false if keys are left out for lack of memory. */
-    boolean isComplete() {
-        return scanResumesAt == null && postponed.isEmpty();
+    // ---- State
+
+    /** Returns true if {@link #work} has something to do. */
+    boolean isBusy() {
+        return !backlog.isEmpty() && !lacksMemory() && !index.isDropped();
     }
 
-    /** Indexes all keys again. They are sorted, so that nodes with the same keys order equal scores alike. */
-    void scan(Database db, long nowMs) {
-        scanFrom("", db, nowMs);
+    /** Returns true if keys are left out for lack of memory. */
+    boolean lacksMemory() {
+        return isAbandoned || listingLacksMemory || !postponed.isEmpty();
     }
 
-    private void scanFrom(String first, Database db, long nowMs) {
-        scanResumesAt = first;
-        List<String> keys;
+    /** Returns true if an optional scan did not fit in memory. The index is then empty, and ignores all changes. */
+    boolean isAbandoned() {
+        return isAbandoned;
+    }
+
+    /** Returns the keys that exceed a limit, with the reason. */
+    NavigableMap<String, String> refused() {
+        return Collections.unmodifiableNavigableMap(refused);
+    }
+
+    Progress progress(Database db) {
+        long remaining = isAbandoned ? 1 : backlog.remaining(db) + postponed.size();
+        return new Progress(
+                backlog.isEmpty() ? index.documents().size() : doneCount, remaining, isBusy(), lacksMemory());
+    }
+
+    // ---- The backlog
+
+    /** Empties the index, and begins to index all keys. They are sorted, so that all nodes order equal scores alike. */
+    void beginScan() {
+        clear();
+        backlog = Backlog.ofScan();
+        hasScanned = true;
+        markApplied();
+    }
+
+    /** Begins to apply the fields and synonyms that were added since the last scan or refresh. */
+    void beginRefresh() {
+        if (isAbandoned) {
+            return;
+        }
+        List<Field> all = index.schema().fields();
+        List<Field> fields = List.copyOf(all.subList(appliedFieldCount, all.size()));
+        List<String> terms = index.synonyms().additionsSince(appliedSynonymCount);
+        boolean changesFilter = fields.stream().anyMatch(field -> reader.filtersBy(field.name()));
+        if (!hasScanned || changesFilter || backlog.refreshCount() >= MAX_REFRESHES) {
+            beginScan();
+            return;
+        }
+        if (!fields.isEmpty()) {
+            backlog.add(Refresh.ofFields(index, fields));
+        }
+        if (!terms.isEmpty()) {
+            backlog.add(Refresh.ofTerms(index, terms));
+        }
+        markApplied();
+    }
+
+    private void markApplied() {
+        appliedFieldCount = index.schema().fields().size();
+        appliedSynonymCount = index.synonyms().additionCount();
+    }
+
+    private void clear() {
+        backlog = new Backlog();
+        index.clear();
+        expiring.clear();
+        withExpiredData.clear();
+        postponed.clear();
+        refused.clear();
+        listingLacksMemory = false;
+        doneCount = 0;
+    }
+
+    /** Works on the backlog until it is done, memory runs out or the steps are spent. Returns the steps spent. */
+    long work(Database db, long nowMs, long maxSteps) {
+        long start = spentSteps;
+        while (isBusy() && spentSteps - start < maxSteps) {
+            index.touch(nowMs);
+            try {
+                runTask(db, nowMs);
+            } catch (OutOfMemoryError e) {
+                abandon(); // A key may be neither indexed nor recorded as missing.
+            }
+        }
+        if (lacksMemory() && index.memory.isOptional()) {
+            abandon();
+        } else if (backlog.isEmpty()) {
+            backlog = new Backlog(); // The tables of the old one do not shrink.
+            doneCount = 0;
+            index.memory.setOptional(false);
+        }
+        return spentSteps - start;
+    }
+
+    private void abandon() {
+        isAbandoned = true;
+        clear();
+    }
+
+    private void runTask(Database db, long nowMs) {
+        if (backlog.isListing()) {
+            listPage(db);
+            return;
+        }
+        spentSteps += STEPS_PER_KEY;
+        doneCount++;
+        Refresh refresh = backlog.dueRefresh();
+        if (refresh == null) {
+            String key = backlog.firstKey();
+            backlog.remove(key);
+            replace(db, key, nowMs);
+            return;
+        }
+        Document document = refresh.next();
+        if (document == null) {
+            backlog.removeDueRefresh();
+            return;
+        }
+        Source source = reader.sourceOf(db.find(Bytes.latin1(document.key())), nowMs);
+        if (source == null || refresh.affects(source)) {
+            replace(db, document.key(), nowMs);
+        }
+    }
+
+    private void listPage(Database db) {
+        spentSteps += Backlog.KEYS_PER_PAGE;
         try {
-            keys = coveredKeys(db, first);
+            backlog.listPage(db, index);
         } catch (OutOfMemoryError e) {
-            return; // The index stays incomplete, which queries report.
+            listingLacksMemory = true;
         }
-        for (String key : keys) {
-            scanResumesAt = key;
-            if (!update(db, key, nowMs)) {
-                return;
-            }
-        }
-        scanResumesAt = null;
     }
 
-    private List<String> coveredKeys(Database db, String first) {
-        List<String> keys = new ArrayList<>();
-        db.forEachWhile(entry -> {
-            String key = Bytes.text(entry.key());
-            if (index.schema().covers(key) && key.compareTo(first) >= 0) {
-                index.memory.reserve(IndexMemory.ENTRY_BYTES + key.length());
-                keys.add(key);
-            }
-            return true;
-        });
-        keys.sort(null);
-        return keys;
-    }
+    // ---- Changes
 
     /** Retries the keys that are left out, and applies the expiry times that have passed since the last call. */
     void advanceTo(Database db, long nowMs) {
         boolean hasMemory = true;
         while (hasMemory && !postponed.isEmpty()) {
-            hasMemory = update(db, postponed.first(), nowMs);
+            hasMemory = replace(db, postponed.first(), nowMs);
         }
-        if (hasMemory && scanResumesAt != null) {
-            scanFrom(scanResumesAt, db, nowMs);
+        if (hasMemory && listingLacksMemory) {
+            listingLacksMemory = false;
+            work(db, nowMs, 1);
         }
         if (nowMs < latestMs) {
             latestMs = nowMs;
             for (String key : List.copyOf(withExpiredData)) {
-                update(db, key, nowMs);
+                submit(db, key, nowMs);
             }
         }
         while (!expiring.isEmpty() && expiring.first().deadlineMs < nowMs) {
-            update(db, expiring.first().key(), nowMs);
+            submit(db, expiring.first().key(), nowMs);
         }
     }
 
-    /** Follows a rename. The document keeps its ID, unless the filter may now reject it. */
+    /** Follows a rename. The document keeps its ID, or its place in the backlog, unless the filter may reject it. */
     void rename(Database db, String from, String to, long nowMs) {
         Document document = index.document(from);
-        Expression filter = index.schema().filter();
-        boolean dependsOnKey = filter != null && filter.properties().contains(KEY_PROPERTY);
-        if (document == null || dependsOnKey || !index.schema().covers(to) || withExpiredData.contains(from)) {
-            update(db, from, nowMs);
+        boolean isWaiting = index.schema().covers(from) && backlog.contains(from);
+        if ((document == null && !isWaiting)
+                || reader.filtersByKey()
+                || !index.schema().covers(to)
+                || withExpiredData.contains(from)) {
+            submit(db, from, nowMs);
             update(db, to, nowMs);
         } else if (!from.equals(to)) {
             remove(to);
-            index.rename(document, to);
+            if (document == null) {
+                backlog.rename(from, to);
+            } else {
+                index.rename(document, to);
+            }
         }
     }
 
-    /** Replaces the document of a key with the key's current value. Returns false if it is postponed. */
-    boolean update(Database db, String key, long nowMs) {
-        if (!index.schema().covers(key)) {
-            return true;
+    /** Follows a write. It also does one task of the backlog, so that writes cannot keep a scan from ending. */
+    void update(Database db, String key, long nowMs) {
+        if (submit(db, key, nowMs)) {
+            work(db, nowMs, 1);
         }
+    }
+
+    /** Indexes a key now, or after the backlog. Returns true in the second case. */
+    private boolean submit(Database db, String key, long nowMs) {
+        if (isAbandoned || !index.schema().covers(key)) {
+            return false;
+        }
+        if (backlog.isEmpty()) {
+            index.memory.setOptional(false); // A deletion may have ended the scan.
+            replace(db, key, nowMs);
+            return false;
+        }
+        remove(key);
+        if (db.find(Bytes.latin1(key)) != null) {
+            backlog.add(key);
+        }
+        return true;
+    }
+
+    /** Replaces the document of a key with the key's current value. Returns false if it is postponed. */
+    private boolean replace(Database db, String key, long nowMs) {
         if (index.maxId == MAX_ID) {
             renumber(db, nowMs);
         }
         try {
             remove(key);
             add(db, key, nowMs);
-            return true;
+        } catch (DocumentLimitException e) {
+            refused.put(key, e.reason());
         } catch (OutOfMemoryError e) {
             remove(key);
             postponed.add(key);
             index.errors().add(key, "Not enough memory to index the document");
             return false;
         }
+        return true;
     }
 
     private void add(Database db, String key, long nowMs) {
         KeyEntry entry = db.find(Bytes.latin1(key));
-        Source source = entry == null ? null : sourceOf(entry, nowMs);
+        Source source = reader.sourceOf(entry, nowMs);
         if (entry == null || source == null) {
             return;
         }
@@ -157,7 +296,7 @@ final class Indexer {
             withExpiredData.add(key);
             return;
         }
-        DocumentContent content = read(key, source);
+        DocumentContent content = reader.read(key, source);
         if (source instanceof HashSource hash) {
             deadlineMs = Math.min(deadlineMs, hash.deadlineMs());
             if (hash.sawExpiredField()) {
@@ -165,6 +304,7 @@ final class Indexer {
             }
         }
         if (content != null) {
+            spentSteps += content.steps();
             Document document = index.add(key, content, deadlineMs);
             index.touch(nowMs);
             if (deadlineMs != Long.MAX_VALUE) {
@@ -176,6 +316,8 @@ final class Indexer {
     private void remove(String key) {
         withExpiredData.remove(key);
         postponed.remove(key);
+        refused.remove(key);
+        backlog.remove(key);
         Document document = index.document(key);
         if (document != null) {
             expiring.remove(document);
@@ -189,60 +331,7 @@ final class Indexer {
         index.documents().forEach(document -> keys.add(document.key()));
         keys.forEach(this::remove);
         index.maxId = 0;
-        keys.forEach(key -> update(db, key, nowMs));
-    }
-
-    private @Nullable Source sourceOf(KeyEntry entry, long nowMs) {
-        if (index.schema().onJson()) {
-            return entry.type() == ValueType.MODULE && entry.value() instanceof JsonDocument json
-                    ? new JsonSource(json.root())
-                    : null;
-        }
-        return entry.type() == ValueType.HASH ? new HashSource((HashValue) entry.value(), nowMs) : null;
-    }
-
-    /** Returns null if the filter rejects the key, or if a value cannot be indexed, which counts as a failure. */
-    private @Nullable DocumentContent read(String key, Source source) {
-        Field current = null;
-        try {
-            if (!passesFilter(key, source)) {
-                return null;
-            }
-            DocumentContent content = new DocumentContent(index, source);
-            for (Field field : index.schema().fields()) {
-                current = field;
-                content.read(field);
-            }
-            return content;
-        } catch (CommandError e) {
-            index.errors().add(key, e.text());
-            if (current != null) {
-                index.errors(current).add(key, e.text());
-            }
-            return null;
-        }
-    }
-
-    private boolean passesFilter(String key, Source source) {
-        Expression filter = index.schema().filter();
-        try {
-            return filter == null
-                    || filter.evaluate(name -> property(key, source, name)).isTrue();
-        } catch (ExpressionException e) {
-            return true; // As in Redis, a filter that cannot be evaluated rejects nothing.
-        }
-    }
-
-    private @Nullable Datum property(String key, Source source, String name) {
-        if (name.equals(KEY_PROPERTY)) {
-            return Datum.of(key);
-        }
-        Field field = index.schema().field(name);
-        Datum value = source.first(field == null ? name : field.identifier());
-        boolean isNumber = value != null
-                && field != null
-                && field.type() == FieldType.NUMERIC
-                && value.number().isPresent();
-        return value != null && isNumber ? Datum.of(value.number().getAsDouble()) : value;
+        keys.forEach(key -> replace(db, key, nowMs));
+        backlog.removeRefreshes(); // They hold old IDs, and every document has the current definition now.
     }
 }

@@ -12,6 +12,7 @@ import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.Stemmers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,11 +26,21 @@ public final class Indexes implements KeyspaceListener {
     /** Every write compares its key with the prefixes of all indexes. */
     public static final int MAX_INDEXES = 4096;
 
+    /** A database with at most this many keys is small. */
+    static final int SMALL_KEYS = 10_000;
+
+    /** The steps that a change of a definition may take in its own command, if the database is small. */
+    private static final long SMALL_STEPS = 20_000;
+
+    /** The same limit for any other database. */
+    private static final long LARGE_STEPS = 1000;
+
     private final ModuleContext context;
     private final SearchConfig config;
     private final Stemmers stemmers = new Stemmers();
     private final SortedMap<String, Indexer> indexers = new TreeMap<>();
     private final TemporaryIndexes temporary;
+    private final BackgroundIndexing background;
     private final List<Consumer<Index>> dropListeners = new ArrayList<>();
     private Definitions definitions = new Definitions();
 
@@ -37,6 +48,7 @@ public final class Indexes implements KeyspaceListener {
         this.context = context;
         config = new SearchConfig(context.config());
         temporary = new TemporaryIndexes(context);
+        background = new BackgroundIndexing(context);
     }
 
     public ModuleContext context() {
@@ -79,18 +91,59 @@ public final class Indexes implements KeyspaceListener {
         return indexer == null ? null : indexer.index();
     }
 
-    /** Returns an index that the caller may read, with all its keys except the expired keys and fields. */
+    /**
+     * Returns an index that the caller may read, with all its keys except the expired keys and fields. If the index has
+     * a backlog, the command is postponed, so it must have changed nothing yet. A command that cannot wait does the
+     * work itself.
+     */
     public Index require(Call call, String name) {
-        Index index = requireDefinition(call, name);
-        if (!indexer(index).isComplete()) {
+        Indexer indexer = requireComplete(call, name);
+        Map.Entry<String, String> refused = indexer.refused().firstEntry();
+        if (refused != null) {
+            throw new CommandError("ERR Index " + indexer.index().name() + " cannot hold the key " + refused.getKey()
+                    + " (" + refused.getValue() + "). Change or delete the key, or change the schema");
+        }
+        return indexer.index();
+    }
+
+    /** Returns the keys of all documents of an index, also of those past a limit. Waits like {@link #require}. */
+    public List<String> requireKeys(Call call, String name) {
+        Indexer indexer = requireComplete(call, name);
+        List<String> keys = new ArrayList<>();
+        indexer.index().documents().forEach(document -> keys.add(document.key()));
+        keys.addAll(indexer.refused().keySet());
+        return keys;
+    }
+
+    private Indexer requireComplete(Call call, String name) {
+        Indexer indexer = requireCurrent(call, name);
+        if (indexer.isBusy()) {
+            if (context.canPostpone(call)) {
+                throw new WaitingCommands.IndexBusyException();
+            }
+            indexer.work(database(), call.nowMs(), Long.MAX_VALUE);
+        }
+        Index index = indexer.index();
+        index.countUse(call.nowMs());
+        if (indexer.isAbandoned()) {
+            throw new CommandError("OOM Not enough memory to index the existing keys of " + index.name()
+                    + ". Drop the index without its documents, then index fewer keys or fields, or enlarge the heap");
+        }
+        if (indexer.lacksMemory()) {
             throw new CommandError("OOM Not enough memory to index all keys of " + index.name()
                     + ". Delete keys, drop the index without its documents, or enlarge the heap");
         }
+        return indexer;
+    }
+
+    /** Works like {@link #require}, but never waits, and also returns an index that leaves keys out. */
+    public Index requireDefinition(Call call, String name) {
+        Index index = requireCurrent(call, name).index();
+        index.countUse(call.nowMs());
         return index;
     }
 
-    /** Works like {@link #require}, but also returns an index that leaves keys out for lack of memory. */
-    public Index requireDefinition(Call call, String name) {
+    private Indexer requireCurrent(Call call, String name) {
         Index index = find(name);
         if (index == null) {
             throw new CommandError(name + ": no such index");
@@ -98,9 +151,10 @@ public final class Indexes implements KeyspaceListener {
         if (!canRead(call, index)) {
             throw new CommandError("NOPERM User does not have the required permissions to query the index");
         }
-        index.countUse(call.nowMs());
-        indexer(index).advanceTo(database(), call.nowMs());
-        return index;
+        Indexer indexer = indexer(index);
+        indexer.advanceTo(database(), call.nowMs());
+        background.add(indexer); // It may have been waiting for memory.
+        return indexer;
     }
 
     /** Works like {@link #require}, but with the error text of the query commands. */
@@ -109,6 +163,10 @@ public final class Indexes implements KeyspaceListener {
             throw new CommandError("No such index " + name);
         }
         return require(call, name);
+    }
+
+    public Progress progress(Index index) {
+        return indexer(index).progress(database());
     }
 
     /** Returns true if the caller may read all keys that an index covers. */
@@ -128,18 +186,18 @@ public final class Indexes implements KeyspaceListener {
     /** Describes a new index with the same definition over the current keys. */
     public List<String> dumpRebuilt(Index index) {
         Indexer rebuilt = newIndexer(new Definition(index.schema(), index.synonyms()));
-        rebuilt.scan(database(), context.nowMs());
+        rebuilt.beginScan();
+        rebuilt.work(database(), context.nowMs(), Long.MAX_VALUE);
         return IndexDump.of(rebuilt.index());
     }
 
     // ---- Changes
 
     /**
-     * Adds an index with an unused name, and indexes the existing keys before it returns.
-     *
-     * @param mayRefuse true to fail if the index does not fit in memory, false to keep it incomplete
+     * Adds an index with an unused name, and begins to index the existing keys. If they do not fit in memory, either
+     * this command or every query fails. The index of a master or an AOF is kept, and completed when there is memory.
      */
-    public void create(Schema schema, boolean mayRefuse) {
+    public void create(Call call, Schema schema) {
         if (indexers.size() == MAX_INDEXES) {
             throw new CommandError("Maximum number of indexes (" + MAX_INDEXES + ") reached");
         }
@@ -147,7 +205,18 @@ public final class Indexes implements KeyspaceListener {
             throw new CommandError("ON JSON needs the JSON module; request it together with the Search module");
         }
         Definition definition = new Definition(schema, new Synonyms());
-        open(definition, !schema.has(IndexOption.SKIPINITIALSCAN), mayRefuse);
+        Indexer indexer = newIndexer(definition);
+        if (!schema.has(IndexOption.SKIPINITIALSCAN)) {
+            indexer.index().memory.setOptional(!call.mustObey());
+            indexer.beginScan();
+            indexer.work(database(), context.nowMs(), inlineSteps(call));
+        }
+        if (indexer.isAbandoned() && !call.mustObey()) {
+            context.memory().onReleased();
+            throw new CommandError("OOM Not enough memory to index the existing keys. Index fewer keys or fields,"
+                    + " or enlarge the heap");
+        }
+        open(indexer);
         definitions.indexes.put(schema.name(), definition);
         definitionsChanged();
     }
@@ -158,15 +227,31 @@ public final class Indexes implements KeyspaceListener {
         definitions.indexes.put(index.name(), new Definition(schema, index.synonyms()));
     }
 
-    /** Indexes all keys again. */
+    /** Begins to index the documents again that the fields and synonyms added since the last call affect. */
     public void rescan(Index index) {
-        indexer(index).scan(database(), context.nowMs());
+        Indexer indexer = indexer(index);
+        boolean wasBusy = indexer.isBusy();
+        indexer.beginRefresh();
+        if (!wasBusy) {
+            indexer.work(database(), context.nowMs(), inlineSteps());
+        }
+        background.add(indexer);
+    }
+
+    /** A caller that cannot wait indexes a small database at once, as its next query would have to. */
+    private long inlineSteps(Call call) {
+        boolean finishes = database().size() <= SMALL_KEYS && !call.mustObey() && !context.canPostpone(call);
+        return finishes ? Long.MAX_VALUE : inlineSteps();
+    }
+
+    private long inlineSteps() {
+        return database().size() <= SMALL_KEYS ? SMALL_STEPS : LARGE_STEPS;
     }
 
     /** Removes an index and its aliases, but not its keys. */
     public void drop(Index index) {
+        close(indexer(index));
         indexers.remove(index.name());
-        close(index);
         definitions.indexes.remove(index.name());
         definitions.aliases.values().removeIf(index.name()::equals);
         context.memory().onReleased();
@@ -204,28 +289,20 @@ public final class Indexes implements KeyspaceListener {
 
     /** Releases all indexes, but leaves their definitions in the keyspace. */
     public void closeAll() {
-        all().forEach(this::close);
+        List.copyOf(indexers.values()).forEach(this::close);
         indexers.clear();
         definitions = new Definitions();
     }
 
-    private void open(Definition definition, boolean scans, boolean mayRefuse) {
-        Indexer indexer = newIndexer(definition);
-        if (scans) {
-            indexer.index().memory.setOptional(mayRefuse);
-            indexer.scan(database(), context.nowMs());
-            indexer.index().memory.setOptional(false);
-        }
-        if (mayRefuse && !indexer.isComplete()) {
-            context.memory().onReleased();
-            throw new CommandError("OOM Not enough memory to index the existing keys. Index fewer keys or fields,"
-                    + " or enlarge the heap");
-        }
-        indexers.put(definition.schema().name(), indexer);
+    private void open(Indexer indexer) {
+        indexers.put(indexer.index().name(), indexer);
         temporary.add(indexer.index());
+        background.add(indexer);
     }
 
-    private void close(Index index) {
+    private void close(Indexer indexer) {
+        Index index = indexer.index();
+        background.remove(indexer);
         index.markDropped();
         temporary.remove(index);
         dropListeners.forEach(listener -> listener.accept(index));
@@ -286,7 +363,12 @@ public final class Indexes implements KeyspaceListener {
         closeAll();
         if (context.keyspace().auxiliary(Definitions.TYPE) instanceof Definitions loaded) {
             definitions = loaded;
-            loaded.indexes.values().forEach(definition -> open(definition, true, false));
+            for (Definition definition : loaded.indexes.values()) {
+                Indexer indexer = newIndexer(definition);
+                indexer.beginScan();
+                indexer.work(database(), context.nowMs(), inlineSteps());
+                open(indexer);
+            }
         }
     }
 }

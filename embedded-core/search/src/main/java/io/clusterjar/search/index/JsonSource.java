@@ -24,6 +24,15 @@ import org.jspecify.annotations.Nullable;
 record JsonSource(JsonValue root) implements Source {
 
     @Override
+    public boolean has(Field field) {
+        try {
+            return !select(field).isEmpty();
+        } catch (DocumentLimitException e) {
+            return true; // Reading the field reports it.
+        }
+    }
+
+    @Override
     public @Nullable List<String> strings(Field field) {
         List<JsonValue> selected = select(field);
         if (selected.isEmpty()) {
@@ -89,7 +98,7 @@ record JsonSource(JsonValue root) implements Source {
         } catch (CommandError e) {
             return null; // A name that is no path selects nothing.
         }
-        List<JsonValue> selected = path.select(root);
+        List<JsonValue> selected = select(path);
         return selected.isEmpty() ? null : toDatum(selected.get(0));
     }
 
@@ -105,7 +114,15 @@ record JsonSource(JsonValue root) implements Source {
     }
 
     private List<JsonValue> select(Field field) {
-        return Objects.requireNonNull(field.path()).select(root);
+        return select(Objects.requireNonNull(field.path()));
+    }
+
+    private List<JsonValue> select(JsonPath path) {
+        try {
+            return path.select(root);
+        } catch (CommandError e) { // A valid path fails only at a limit, or with an unsupported regular expression.
+            throw new DocumentLimitException(e.text());
+        }
     }
 
     private static List<JsonValue> flatten(List<JsonValue> selected) {

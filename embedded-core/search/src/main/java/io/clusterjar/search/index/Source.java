@@ -9,9 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a key, as the indexer reads it. The methods that take a field return null if the field is missing, and
- * throw a {@link CommandError} with the text of the indexing failure if its value has the wrong type.
+ * throw a {@link CommandError} with the text of the indexing failure if its value has the wrong type. A JSON
+ * path that cannot be evaluated throws {@link DocumentLimitException}.
  */
 sealed interface Source permits HashSource, JsonSource {
+
+    /** Returns false only if the field is missing. */
+    boolean has(Field field);
 
     /** Returns the values of a text, tag, geo or shape field. */
     @Nullable

@@ -10,14 +10,27 @@ import java.util.TreeMap;
 public final class Synonyms {
     private final SortedMap<String, List<String>> groupsByTerm = new TreeMap<>();
 
+    /** Each term once for each of its groups, in the order of joining. */
+    private final List<String> additions = new ArrayList<>();
+
     /** Adds lower-case terms to a group. */
     public void add(String group, List<String> terms) {
         for (String term : terms) {
             List<String> groups = groupsByTerm.computeIfAbsent(term, key -> new ArrayList<>());
             if (!groups.contains(group)) {
+                additions.add(term);
                 groups.add(group);
             }
         }
+    }
+
+    int additionCount() {
+        return additions.size();
+    }
+
+    /** Returns the terms that have joined a group since {@link #additionCount} had a value. */
+    List<String> additionsSince(int count) {
+        return List.copyOf(additions.subList(count, additions.size()));
     }
 
     /** Returns the IDs of a term's groups, in the order in which it joined them. */

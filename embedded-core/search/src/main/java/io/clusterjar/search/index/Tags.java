@@ -1,21 +1,16 @@
 package io.clusterjar.search.index;
 
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldOption;
 import io.clusterjar.search.text.Terms;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Turns the values of a tag field into tags. Without a separator, a value is neither split nor trimmed. */
 final class Tags {
-    /** The most tags in one field of a document. One with more fails to be indexed. */
-    static final int MAX_TAGS = 100_000;
-
     private Tags() {}
 
-    static List<String> split(Field field, List<String> values) {
-        List<String> tags = new ArrayList<>();
+    static void forEach(Field field, List<String> values, Consumer<String> tags) {
         for (String value : values) {
             if (field.separator().isEmpty()) {
                 add(field, value, tags);
@@ -28,17 +23,13 @@ final class Tags {
                 start = end + 1;
             }
         }
-        return tags;
     }
 
-    private static void add(Field field, String tag, List<String> tags) {
+    private static void add(Field field, String tag, Consumer<String> tags) {
         if (tag.isEmpty() && !field.has(FieldOption.INDEXEMPTY)) {
             return;
         }
-        if (tags.size() == MAX_TAGS) {
-            throw new CommandError("A field is limited to " + MAX_TAGS + " tags");
-        }
-        tags.add(field.has(FieldOption.CASESENSITIVE) ? tag : Terms.lowerCase(tag));
+        tags.accept(field.has(FieldOption.CASESENSITIVE) ? tag : Terms.lowerCase(tag));
     }
 
     private static String trim(String value, int from, int to) {

@@ -1,7 +1,5 @@
 package io.clusterjar.search.index;
 
-import io.clusterjar.engine.command.CommandError;
-import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldMask;
 import io.clusterjar.search.schema.FieldOption;
@@ -18,9 +16,6 @@ import java.util.Map;
 
 /** The terms of all text fields of one document. Positions run on from one field to the next. */
 final class TextContent {
-    /** The most words in one document. One with more fails to be indexed. */
-    static final int MAX_WORDS = 1_000_000;
-
     private static final int[] NO_POSITIONS = {};
 
     /** The words, and their stems, phonetic codes and synonym groups with a prefix. */
@@ -29,13 +24,12 @@ final class TextContent {
     private final Index index;
     private final SearchConfig config;
     private final Language language;
-    private final StepBudget budget;
-    private int wordCount;
+    private final DocumentBudget budget;
     private int position;
     private int length;
     private int maxFrequency;
 
-    TextContent(Index index, Language language, StepBudget budget) {
+    TextContent(Index index, Language language, DocumentBudget budget) {
         this.budget = budget;
         this.index = index;
         config = index.config();
@@ -65,9 +59,6 @@ final class TextContent {
     }
 
     private void addWord(Field field, String word) {
-        if (++wordCount > MAX_WORDS) {
-            throw new CommandError("A document is limited to " + MAX_WORDS + " words");
-        }
         position = sum(position, 1);
         length = sum(length, weight(field));
         count(word, field, weight(field));

@@ -58,19 +58,22 @@ class IndexerTest {
         put("b", "n", "1");
         put("c", "t", "green");
         Indexer complete = newIndexer(wide);
-        complete.scan(db, 0);
+        complete.beginScan();
+        complete.work(db, 0, Long.MAX_VALUE);
 
         for (int grants = 0; grants < 20; grants++) {
             Indexer starved = newIndexer(wide);
             memory.grants = grants;
-            starved.scan(db, 0);
+            starved.beginScan();
+            starved.work(db, 0, Long.MAX_VALUE);
             starved.update(db, "a", 0);
             starved.advanceTo(db, 0);
-            assertThat(starved.isComplete()).isFalse();
+            assertThat(starved.lacksMemory()).isTrue();
 
             memory.grants = Long.MAX_VALUE;
             starved.advanceTo(db, 0);
-            assertThat(starved.isComplete()).isTrue();
+            starved.work(db, 0, Long.MAX_VALUE);
+            assertThat(starved.lacksMemory()).isFalse();
             assertThat(IndexDump.of(starved.index())).isEqualTo(IndexDump.of(complete.index()));
         }
     }

@@ -1,0 +1,99 @@
+package io.clusterjar.search.index;
+
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.store.HashValue;
+import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.ValueType;
+import io.clusterjar.json.JsonDocument;
+import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.expression.Expression;
+import io.clusterjar.search.expression.ExpressionException;
+import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.FieldType;
+import org.jspecify.annotations.Nullable;
+
+/** Reads keys as the documents of one index, and counts the failures. */
+record DocumentReader(Index index) {
+    private static final String KEY_PROPERTY = "__key";
+
+    /** Returns true if the filter of the index reads a property. */
+    boolean filtersBy(String property) {
+        Expression filter = index.schema().filter();
+        return filter != null && filter.properties().contains(property);
+    }
+
+    boolean filtersByKey() {
+        return filtersBy(KEY_PROPERTY);
+    }
+
+    /** Returns null if the key is missing or has another type than the index covers. */
+    @Nullable
+    Source sourceOf(@Nullable KeyEntry entry, long nowMs) {
+        if (entry == null) {
+            return null;
+        }
+        if (index.schema().onJson()) {
+            return entry.type() == ValueType.MODULE && entry.value() instanceof JsonDocument json
+                    ? new JsonSource(json.root())
+                    : null;
+        }
+        return entry.type() == ValueType.HASH ? new HashSource((HashValue) entry.value(), nowMs) : null;
+    }
+
+    /**
+     * Returns null if the filter rejects the key, or if a value is invalid, which counts as a failure.
+     *
+     * @throws DocumentLimitException after counting it as a failure
+     */
+    @Nullable
+    DocumentContent read(String key, Source source) {
+        Field current = null;
+        try {
+            if (!passesFilter(key, source)) {
+                return null;
+            }
+            DocumentContent content = new DocumentContent(index, source);
+            for (Field field : index.schema().fields()) {
+                current = field;
+                content.read(field);
+            }
+            return content;
+        } catch (CommandError e) {
+            countFailure(key, current, e.text());
+            return null;
+        } catch (DocumentLimitException e) {
+            countFailure(key, current, e.reason());
+            throw e;
+        }
+    }
+
+    private void countFailure(String key, @Nullable Field field, String reason) {
+        index.errors().add(key, reason);
+        if (field != null) {
+            index.errors(field).add(key, reason);
+        }
+    }
+
+    private boolean passesFilter(String key, Source source) {
+        Expression filter = index.schema().filter();
+        try {
+            return filter == null
+                    || filter.evaluate(name -> property(key, source, name)).isTrue();
+        } catch (ExpressionException e) {
+            return true; // As in Redis, a filter that cannot be evaluated rejects nothing.
+        }
+    }
+
+    private @Nullable Datum property(String key, Source source, String name) {
+        if (name.equals(KEY_PROPERTY)) {
+            return Datum.of(key);
+        }
+        Field field = index.schema().field(name);
+        Datum value = source.first(field == null ? name : field.identifier());
+        boolean isNumber = value != null
+                && field != null
+                && field.type() == FieldType.NUMERIC
+                && value.number().isPresent();
+        return value != null && isNumber ? Datum.of(value.number().getAsDouble()) : value;
+    }
+}
