@@ -64,6 +64,11 @@ public final class AdminCommands implements CommandGroup {
         return info.subject(call);
     }
 
+    /** Returns this node's part of the numbers of {@code FT.INFO}. */
+    public IndexStatistics statistics(Index index) {
+        return info.statistics(index);
+    }
+
     /** Replies to {@code FT.INFO} with the totals of a cluster. */
     public CallOutcome info(Call call, IndexStatistics totals) {
         return info.write(call, info.subject(call), totals);

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code FT.INFO}. Indexing and deletion finish within their command, so there is never a scan in progress or garbage
- * to collect, and they take no time on the node's clock.
+ * {@code FT.INFO}. Deletion finishes within its command, so there is never garbage to collect. The time of indexing is
+ * not measured.
  */
 final class IndexInfo {
     private final Indexes indexes;
@@ -33,7 +33,11 @@ final class IndexInfo {
 
     CallOutcome run(Call call) {
         Index index = subject(call);
-        return write(call, index, IndexStatistics.of(index));
+        return write(call, index, statistics(index));
+    }
+
+    IndexStatistics statistics(Index index) {
+        return IndexStatistics.of(index, indexes.progress(index));
     }
 
     Index subject(Call call) {
@@ -43,6 +47,7 @@ final class IndexInfo {
 
     CallOutcome write(Call call, Index index, IndexStatistics totals) {
         Schema schema = index.schema();
+        String status = totals.progress().lacksMemory() ? "OOM failure" : "OK";
         Report report = new Report()
                 .status("index_name", index.name())
                 .statuses("index_options", options(schema))
@@ -53,8 +58,8 @@ final class IndexInfo {
         addSizes(totals, report);
         report.integer("hash_indexing_failures", totals.failures().count())
                 .number("total_indexing_time", 0)
-                .integer("indexing", 0)
-                .number("percent_indexed", 1)
+                .integer("indexing", totals.progress().isRunning() ? 1 : 0)
+                .number("percent_indexed", totals.progress().fraction())
                 .integer("number_of_uses", index.useCount())
                 .integer("cleaning", 0)
                 .report("gc_stats", garbageCollection())
@@ -63,7 +68,7 @@ final class IndexInfo {
             report.bulks("stopwords_list", schema.stopWords().words());
         }
         report.report("dialect_stats", dialects(index))
-                .report("Index Errors", errors(totals.failures()).status("background indexing status", "OK"))
+                .report("Index Errors", errors(totals.failures()).status("background indexing status", status))
                 .reports(
                         "field statistics",
                         schema.fields().stream()

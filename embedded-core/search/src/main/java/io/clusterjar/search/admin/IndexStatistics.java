@@ -2,6 +2,7 @@ package io.clusterjar.search.admin;
 
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.IndexErrors;
+import io.clusterjar.search.index.Progress;
 import io.clusterjar.search.schema.Field;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +21,8 @@ public record IndexStatistics(
         long positions,
         IndexSizes sizes,
         Failures failures,
-        Map<String, Failures> fieldFailures) {
+        Map<String, Failures> fieldFailures,
+        Progress progress) {
     /** The number of documents that could not be indexed, and the last of them. */
     public record Failures(long count, String lastMessage, String lastKey) {
         static Failures of(IndexErrors errors) {
@@ -33,7 +35,7 @@ public record IndexStatistics(
         }
     }
 
-    public static IndexStatistics of(Index index) {
+    static IndexStatistics of(Index index, Progress progress) {
         Map<String, Failures> byField = new LinkedHashMap<>();
         for (Field field : index.schema().fields()) {
             byField.put(field.name(), Failures.of(index.errors(field)));
@@ -46,11 +48,13 @@ public record IndexStatistics(
                 index.positionCount(),
                 IndexSizes.of(index),
                 Failures.of(index.errors()),
-                byField);
+                byField,
+                progress);
     }
 
     public IndexStatistics withDocuments(long count) {
-        return new IndexStatistics(count, maxDocumentId, terms, records, positions, sizes, failures, fieldFailures);
+        return new IndexStatistics(
+                count, maxDocumentId, terms, records, positions, sizes, failures, fieldFailures, progress);
     }
 
     public IndexStatistics plus(IndexStatistics other) {
@@ -64,6 +68,7 @@ public record IndexStatistics(
                 positions + other.positions,
                 sizes.plus(other.sizes),
                 failures.plus(other.failures),
-                byField);
+                byField,
+                progress.plus(other.progress));
     }
 }

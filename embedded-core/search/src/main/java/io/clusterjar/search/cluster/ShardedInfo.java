@@ -11,6 +11,7 @@ import io.clusterjar.search.admin.IndexStatistics;
 import io.clusterjar.search.admin.IndexStatistics.Failures;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.Progress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ record ShardedInfo(AdminCommands commands) implements ShardedRead {
         out.integer(documents);
         out.integer(step.isSupplement() ? 0 : 1); // a master's other numbers count only once
         if (!step.isSupplement()) {
-            write(out, IndexStatistics.of(index));
+            write(out, commands.statistics(index));
         }
         return out.finish();
     }
@@ -68,6 +69,10 @@ record ShardedInfo(AdminCommands commands) implements ShardedRead {
             out.text(field.getKey());
             write(out, field.getValue());
         });
+        out.integer(numbers.progress().done());
+        out.integer(numbers.progress().remaining());
+        out.integer(numbers.progress().isRunning() ? 1 : 0);
+        out.integer(numbers.progress().lacksMemory() ? 1 : 0);
     }
 
     private static IndexStatistics read(StepReader in) {
@@ -79,7 +84,8 @@ record ShardedInfo(AdminCommands commands) implements ShardedRead {
                 in.integer(),
                 readSizes(in),
                 readFailures(in),
-                readFieldFailures(in));
+                readFieldFailures(in),
+                new Progress(in.integer(), in.integer(), in.integer() != 0, in.integer() != 0));
     }
 
     private static IndexSizes readSizes(StepReader in) {

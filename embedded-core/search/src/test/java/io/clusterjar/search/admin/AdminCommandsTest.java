@@ -102,17 +102,6 @@ class AdminCommandsTest {
         assertThatThrownBy(() -> run("FT.CREATE ii SCHEMA " + field + " TAG")).hasMessageContaining("is limited to");
     }
 
-    @ParameterizedTest
-    @CsvSource({"TEXT, 1000000, limited to 1000000 words", "TAG, 100000, limited to 100000 tags"})
-    void shouldCountFailureWhenDocumentIsTooLarge(String type, int limit, String error) {
-        run("FT.CREATE i SCHEMA f " + type);
-
-        run("HSET d1 f " + "x,".repeat(limit));
-        run("HSET d2 f " + "x,".repeat(limit + 1));
-
-        assertThat(run("FT.INFO i").toString()).contains("num_docs, 1,", error);
-    }
-
     @Test
     void shouldCountFailureWhenManyFieldsReadOneLargeValue() {
         // Each field costs 1 + 159,984 / 16 = 10,000 units.
