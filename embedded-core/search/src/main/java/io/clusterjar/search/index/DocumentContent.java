@@ -7,6 +7,8 @@ import io.clusterjar.search.schema.FieldOption;
 import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.Language;
 import io.clusterjar.search.text.Terms;
+import io.clusterjar.search.vector.Point;
+import io.clusterjar.search.vector.VectorIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -121,10 +123,10 @@ final class DocumentContent {
     }
 
     private boolean readVectors(Field field) {
-        byte[][] vectors = source.vectors(field, index.vectors(field));
+        Point[] vectors = source.vectors(field, index.vectors(field));
         if (vectors != null && vectors.length > 0) {
-            budget.spend(vectors.length * (1L + vectors[0].length / DocumentBudget.BYTES_PER_STEP));
-            index.memory.reserve((long) vectors.length * (IndexMemory.ENTRY_BYTES + vectors[0].length));
+            budget.spend(vectors.length * (1L + field.vector().blobBytes() / DocumentBudget.BYTES_PER_STEP));
+            index.memory.reserve(VectorIndex.sizeBytes(vectors));
             additions.add(document -> index.vectors(field).add(document.id(), vectors));
         }
         return vectors != null;

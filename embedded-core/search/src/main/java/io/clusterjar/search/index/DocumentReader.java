@@ -1,6 +1,7 @@
 package io.clusterjar.search.index;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.ValueType;
@@ -28,16 +29,18 @@ record DocumentReader(Index index) {
 
     /** Returns null if the key is missing or has another type than the index covers. */
     @Nullable
-    Source sourceOf(@Nullable KeyEntry entry, long nowMs) {
+    Source sourceOf(Database db, @Nullable KeyEntry entry, long nowMs) {
         if (entry == null) {
             return null;
         }
         if (index.schema().onJson()) {
             return entry.type() == ValueType.MODULE && entry.value() instanceof JsonDocument json
-                    ? new JsonSource(json.root())
+                    ? new JsonSource(json.root(), !db.usesOffHeap())
                     : null;
         }
-        return entry.type() == ValueType.HASH ? new HashSource((HashValue) entry.value(), nowMs) : null;
+        return entry.type() == ValueType.HASH
+                ? new HashSource((HashValue) entry.value(), !db.usesOffHeap(), nowMs)
+                : null;
     }
 
     /**

@@ -3,10 +3,12 @@ package io.clusterjar.search.index;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.store.Slice;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.vector.Point;
 import io.clusterjar.search.vector.VectorIndex;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** A hash at one moment. A field that has expired is missing, even if the node has not deleted it yet. */
 final class HashSource implements Source {
     private final HashValue hash;
+    private final boolean staysOnHeap;
     private final long nowMs;
     private long deadlineMs = Long.MAX_VALUE;
     private boolean sawExpiredField;
 
-    HashSource(HashValue hash, long nowMs) {
+    HashSource(HashValue hash, boolean staysOnHeap, long nowMs) {
+        this.staysOnHeap = staysOnHeap;
         this.hash = hash;
         this.nowMs = nowMs;
     }
@@ -57,9 +61,10 @@ final class HashSource implements Source {
     }
 
     @Override
-    public byte @Nullable [][] vectors(Field field, VectorIndex index) {
-        byte[] value = get(field.identifier());
-        return value == null ? null : index.fromHash(value);
+    public Point @Nullable [] vectors(Field field, VectorIndex index) {
+        byte[] name = Bytes.latin1(field.identifier());
+        Slice value = isExpired(name) ? null : hash.view(name);
+        return value == null ? null : index.fromHash(value, staysOnHeap);
     }
 
     @Override
@@ -70,14 +75,19 @@ final class HashSource implements Source {
 
     private byte @Nullable [] get(String name) {
         byte[] field = Bytes.latin1(name);
+        return isExpired(field) ? null : hash.get(field);
+    }
+
+    /** Also records the expiry time of the field. */
+    private boolean isExpired(byte[] field) {
         long expiryMs = hash.expiryMs(field);
         if (expiryMs != KeyEntry.NEVER) {
             if (expiryMs < nowMs) {
                 sawExpiredField = true;
-                return null;
+                return true;
             }
             deadlineMs = Math.min(deadlineMs, expiryMs);
         }
-        return hash.get(field);
+        return false;
     }
 }

@@ -183,7 +183,7 @@ final class Indexer {
             backlog.removeDueRefresh();
             return;
         }
-        Source source = reader.sourceOf(db.find(Bytes.latin1(document.key())), nowMs);
+        Source source = reader.sourceOf(db, db.find(Bytes.latin1(document.key())), nowMs);
         if (source == null || refresh.affects(source)) {
             replace(db, document.key(), nowMs);
         }
@@ -286,7 +286,7 @@ final class Indexer {
 
     private void add(Database db, String key, long nowMs) {
         KeyEntry entry = db.find(Bytes.latin1(key));
-        Source source = reader.sourceOf(entry, nowMs);
+        Source source = reader.sourceOf(db, entry, nowMs);
         if (entry == null || source == null) {
             return;
         }

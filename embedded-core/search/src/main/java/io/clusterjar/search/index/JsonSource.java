@@ -13,6 +13,7 @@ import io.clusterjar.json.value.JsonWriter;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldType;
+import io.clusterjar.search.vector.Point;
 import io.clusterjar.search.vector.VectorIndex;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +22,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON document. A field has several values if its path selects several, or one array. Nulls are skipped. */
-record JsonSource(JsonValue root) implements Source {
+record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
 
     @Override
     public boolean has(Field field) {
@@ -80,14 +81,14 @@ record JsonSource(JsonValue root) implements Source {
     }
 
     @Override
-    public byte @Nullable [][] vectors(Field field, VectorIndex index) {
+    public Point @Nullable [] vectors(Field field, VectorIndex index) {
         List<JsonValue> selected = select(field);
         for (JsonValue value : selected) {
             if (value != JsonNull.NULL && !(value instanceof JsonArray)) {
                 throw wrongType(value);
             }
         }
-        return selected.isEmpty() ? null : index.fromJson(selected);
+        return selected.isEmpty() ? null : index.fromJson(selected, staysOnHeap);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.clusterjar.search.index;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.vector.Point;
 import io.clusterjar.search.vector.VectorIndex;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ sealed interface Source permits HashSource, JsonSource {
 
     double @Nullable [] numbers(Field field);
 
-    byte @Nullable [][] vectors(Field field, VectorIndex index);
+    Point @Nullable [] vectors(Field field, VectorIndex index);
 
     /** Returns the first value of a hash field or a JSON path, which need not be in the schema. */
     @Nullable

@@ -1,21 +1,23 @@
 package io.clusterjar.search.vector;
 
+import io.clusterjar.engine.store.Slice;
+import io.clusterjar.json.value.JsonArray;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A decoded vector. For the cosine, floating-point vectors are scaled to length 1 and integer vectors keep their norm,
- * so a distance needs only one pass over the elements.
+ * A vector in an index or a query. For the cosine, floating-point vectors are scaled to length 1 and integer vectors
+ * keep their norm, so a distance needs only one pass over the elements.
  */
-abstract sealed class Point {
+public abstract sealed class Point {
+    private static final float[] NO_FLOATS = {};
 
+    /** Returns a vector with its own copy of the elements. */
     static Point decode(VectorOptions options, byte[] blob) {
         double[] values = new double[options.dimension()];
-        double squares = 0;
-        for (int i = 0; i < values.length; i++) {
-            values[i] = options.type().read(blob, i);
-            squares += values[i] * values[i];
-        }
-        double norm = options.metric() == Metric.COSINE ? Math.sqrt(squares) : 1;
+        Arrays.setAll(values, i -> options.type().read(blob, i));
+        double norm = norm(options, blob);
         return switch (options.type()) {
             case FLOAT32, FLOAT16, BFLOAT16 -> new Floats(values, (float) norm);
             case FLOAT64 -> new Doubles(values, norm);
@@ -23,14 +25,118 @@ abstract sealed class Point {
         };
     }
 
-    /** Returns the distance to a vector of the same field, in the precision of the element type. */
-    abstract double distance(Point other, Metric metric);
+    /** Returns a {@code FLOAT32} vector that reads the bytes of a hash field. */
+    static Point share(VectorOptions options, Slice blob) {
+        return new HashFloats(blob.buffer(), blob.offset(), (float) norm(options, blob.toBytes()));
+    }
 
-    abstract long memoryBytes();
+    /** Returns a {@code FLOAT32} vector that reads a JSON array, whose encoding is {@code blob}. */
+    static Point share(VectorOptions options, JsonArray array, byte[] blob) {
+        return new JsonFloats(array, (float) norm(options, blob));
+    }
+
+    private static double norm(VectorOptions options, byte[] blob) {
+        if (options.metric() != Metric.COSINE) {
+            return 1;
+        }
+        double squares = 0;
+        for (int i = 0; i < options.dimension(); i++) {
+            double value = options.type().read(blob, i);
+            squares += value * value;
+        }
+        return Math.sqrt(squares);
+    }
+
+    /** Returns the distance to a decoded vector of the same field, in the precision of the element type. */
+    abstract double distance(Point query, Metric metric);
+
+    /** Returns the size of the elements, unless they belong to a key. */
+    public abstract long memoryBytes();
+
+    /** Returns the elements as text. */
+    String describe(int dimension) {
+        return toString();
+    }
+
+    /** Reads the value of a key, and is valid until that changes. Its distances have the bits of a decoded vector's. */
+    private abstract static sealed class SharedFloats extends Point {
+        private final float norm;
+
+        SharedFloats(float norm) {
+            this.norm = norm;
+        }
+
+        abstract void copyTo(float[] values);
+
+        private float[] scaledInto(float[] values) {
+            copyTo(values);
+            float divisor = norm;
+            if (divisor != 1) {
+                for (int i = 0; i < values.length; i++) {
+                    values[i] /= divisor;
+                }
+            }
+            return values;
+        }
+
+        @Override
+        double distance(Point query, Metric metric) {
+            Floats floats = (Floats) query;
+            return Floats.distance(floats.values, scaledInto(floats.buffer()), metric);
+        }
+
+        @Override
+        public long memoryBytes() {
+            return 0;
+        }
+
+        @Override
+        String describe(int dimension) {
+            return Arrays.toString(scaledInto(new float[dimension]));
+        }
+    }
+
+    private static final class HashFloats extends SharedFloats {
+        private final byte[] bytes;
+        private final int offset;
+
+        HashFloats(byte[] bytes, int offset, float norm) {
+            super(norm);
+            this.bytes = bytes;
+            this.offset = offset;
+        }
+
+        @Override
+        void copyTo(float[] values) {
+            ByteBuffer.wrap(bytes, offset, values.length * Float.BYTES)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .asFloatBuffer()
+                    .get(values);
+        }
+    }
+
+    private static final class JsonFloats extends SharedFloats {
+        private final JsonArray array;
+
+        JsonFloats(JsonArray array, float norm) {
+            super(norm);
+            this.array = array;
+        }
+
+        @Override
+        void copyTo(float[] values) {
+            for (int i = 0; i < values.length; i++) {
+                values[i] = (float) array.doubleAt(i);
+            }
+        }
+    }
 
     /** Single precision. The JIT does not reorder a sum, so eight independent sums keep the processor busy. */
     private static final class Floats extends Point {
         private final float[] values;
+
+        /** In a query: the elements of the shared vector that it is being compared with. */
+        private float[] buffer = NO_FLOATS;
 
         Floats(double[] elements, float norm) {
             values = new float[elements.length];
@@ -39,9 +145,19 @@ abstract sealed class Point {
             }
         }
 
+        private float[] buffer() {
+            if (buffer.length == 0) {
+                buffer = new float[values.length];
+            }
+            return buffer;
+        }
+
         @Override
-        double distance(Point other, Metric metric) {
-            float[] others = ((Floats) other).values;
+        double distance(Point query, Metric metric) {
+            return distance(((Floats) query).values, values, metric);
+        }
+
+        private static double distance(float[] values, float[] others, Metric metric) {
             return metric == Metric.L2 ? squaredDistance(values, others) : 1 - dot(values, others);
         }
 
@@ -88,7 +204,7 @@ abstract sealed class Point {
         }
 
         @Override
-        long memoryBytes() {
+        public long memoryBytes() {
             return (long) values.length * Float.BYTES;
         }
 
@@ -130,7 +246,7 @@ abstract sealed class Point {
         }
 
         @Override
-        long memoryBytes() {
+        public long memoryBytes() {
             return (long) values.length * Double.BYTES;
         }
 
@@ -172,7 +288,7 @@ abstract sealed class Point {
         }
 
         @Override
-        long memoryBytes() {
+        public long memoryBytes() {
             return (long) values.length * Short.BYTES;
         }
 

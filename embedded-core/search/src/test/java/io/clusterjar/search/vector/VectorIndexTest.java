@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.store.Slice;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.json.value.JsonArray;
+import io.clusterjar.json.value.JsonDouble;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -28,7 +31,7 @@ class VectorIndexTest {
                 for (int id = 0; id < expected.length; id++) {
                     double[] vector =
                             random.ints(DIMENSION, lowest, 20).asDoubleStream().toArray();
-                    index.add(id, index.fromHash(encode(type, vector)));
+                    index.add(id, index.fromHash(new Slice(encode(type, vector)), true));
                     expected[id] = distance(metric, query, vector);
                 }
                 List<Neighbor> nearest = index.nearest(encode(type, query), 7, null);
@@ -38,6 +41,47 @@ class VectorIndexTest {
                                 DoubleStream.of(expected).sorted().limit(7).toArray(), within(1e-5));
             }
         }
+    }
+
+    @Test
+    void shouldGiveTheSameBitsWithoutACopyWhenVectorsAreShared() {
+        Random random = new Random(1);
+        for (Metric metric : Metric.values()) {
+            VectorIndex copied = index(ElementType.FLOAT32, DIMENSION, metric);
+            VectorIndex fromHash = index(ElementType.FLOAT32, DIMENSION, metric);
+            VectorIndex fromJson = index(ElementType.FLOAT32, DIMENSION, metric);
+            for (int id = 0; id < 40; id++) {
+                double[] vector = random.doubles(DIMENSION, -3, 3).toArray();
+                byte[] blob = encode(ElementType.FLOAT32, vector);
+                byte[] page = new byte[id + blob.length];
+                System.arraycopy(blob, 0, page, id, blob.length);
+                JsonArray array = new JsonArray();
+                DoubleStream.of(vector).forEach(element -> array.add(new JsonDouble(element)));
+                copied.add(id, copied.fromHash(new Slice(blob), false));
+                fromHash.add(id, fromHash.fromHash(new Slice(page, id, blob.length), true));
+                fromJson.add(id, fromJson.fromJson(List.of(array), true));
+            }
+            byte[] query = encode(ElementType.FLOAT32, random.doubles(DIMENSION).toArray());
+
+            for (VectorIndex shared : List.of(fromHash, fromJson)) {
+                assertThat(shared.nearest(query, 40, null)).isEqualTo(copied.nearest(query, 40, null));
+                assertThat(copied.memoryBytes() - shared.memoryBytes()).isEqualTo(40L * DIMENSION * Float.BYTES);
+            }
+        }
+    }
+
+    @Test
+    void shouldSkipRemovedAndUnknownCandidates() {
+        VectorIndex index = index(ElementType.FLOAT32, 1, Metric.L2);
+        for (int id = 1; id <= 10; id++) {
+            index.add(id, index.fromHash(new Slice(encode(ElementType.FLOAT32, id)), true));
+        }
+
+        List.of(1, 2, 3, 5, 6, 7, 9, 9, 11).forEach(index::remove);
+
+        assertThat(index.nearest(new byte[Float.BYTES], 10, new int[] {0, 10, 3, 4, 9, 12}))
+                .containsExactly(new Neighbor(4, 16), new Neighbor(10, 100));
+        assertThat(index.within(new byte[Float.BYTES], 99)).containsExactly(new Neighbor(4, 16), new Neighbor(8, 64));
     }
 
     @Test
@@ -61,8 +105,8 @@ class VectorIndexTest {
     @Test
     void shouldRankAZeroVectorLastForTheCosine() {
         VectorIndex index = index(ElementType.FLOAT32, 2, Metric.COSINE);
-        index.add(1, new byte[][] {encode(ElementType.FLOAT32, 0, 0)});
-        index.add(2, new byte[][] {encode(ElementType.FLOAT32, -1, 0)});
+        index.add(1, index.fromHash(new Slice(encode(ElementType.FLOAT32, 0, 0)), true));
+        index.add(2, index.fromHash(new Slice(encode(ElementType.FLOAT32, -1, 0)), true));
         byte[] query = encode(ElementType.FLOAT32, 1, 0);
 
         assertThat(index.nearest(query, 2, null))
@@ -76,7 +120,7 @@ class VectorIndexTest {
         VectorIndex index = index(ElementType.UINT8, VectorOptions.MAX_DIMENSION, Metric.L2);
         byte[] largest = new byte[VectorOptions.MAX_DIMENSION];
         Arrays.fill(largest, (byte) 255);
-        index.add(1, index.fromHash(largest));
+        index.add(1, index.fromHash(new Slice(largest), true));
 
         assertThat(index.nearest(new byte[largest.length], 1, null))
                 .containsExactly(new Neighbor(1, 255.0 * 255 * largest.length));
