@@ -35,9 +35,8 @@ final class BitVector extends Vector {
         return count;
     }
 
-    /** Reads both ends, which covers the usual sizes. */
     @Override
     int preload() {
-        return (int) (words[0] | words[words.length - 1]);
+        return 0; // Usually in the cache line of the object or the next one.
     }
 }

@@ -1,56 +1,64 @@
 package io.clusterjar.vectorset;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
 /**
  * The elements of a set by {@link Element#index}. They are in the order of insertion, except that the last one fills
- * the gap of a removed one.
+ * the gap of a removed one. They are in arrays, because the cast in a list would cost each access a cache miss.
  */
 final class Elements {
-    private final List<Element> elements = new ArrayList<>();
+    private Element[] elements = new Element[1];
 
     /** Repeats {@link Element#vector}, which saves a search one cache miss for each comparison. */
-    private final List<Vector> vectors = new ArrayList<>();
+    private Vector[] vectors = new Vector[1];
+
+    private int size;
 
     int size() {
-        return elements.size();
+        return size;
     }
 
     Element get(int index) {
-        return elements.get(index);
+        return elements[index];
     }
 
     Vector vector(int index) {
-        return vectors.get(index);
+        return vectors[index];
     }
 
     List<Element> asList() {
-        return Collections.unmodifiableList(elements);
+        return Collections.unmodifiableList(Arrays.asList(elements).subList(0, size));
     }
 
     void add(Element element) {
-        element.index = elements.size();
-        elements.add(element);
-        vectors.add(element.vector);
+        if (size == elements.length) {
+            elements = Arrays.copyOf(elements, size + size / 2 + 1);
+            vectors = Arrays.copyOf(vectors, elements.length);
+        }
+        place(element, size++);
     }
 
     /** Removes an element to which no link leads, and updates the links to the element that takes its index. */
     void remove(Element element) {
-        Element last = elements.remove(elements.size() - 1);
-        vectors.remove(last.index);
-        if (last == element) {
-            return;
-        }
-        for (int layer = 0; layer <= last.level(); layer++) {
-            Links links = last.layers[layer];
-            for (int i = 0; i < links.size(); i++) {
-                get(links.target(i)).layers[layer].renumber(last.index, element.index);
+        Element last = elements[--size];
+        if (last != element) {
+            for (int layer = 0; layer <= last.level(); layer++) {
+                Links links = last.layers[layer];
+                for (int i = 0; i < links.size(); i++) {
+                    get(links.target(i)).layers[layer].renumber(last.index, element.index);
+                }
             }
+            place(last, element.index);
         }
-        last.index = element.index;
-        elements.set(last.index, last);
-        vectors.set(last.index, last.vector);
+        Arrays.fill(elements, size, size + 1, null);
+        Arrays.fill(vectors, size, size + 1, null);
+    }
+
+    private void place(Element element, int index) {
+        element.index = index;
+        elements[index] = element;
+        vectors[index] = element.vector;
     }
 }

@@ -20,7 +20,7 @@ final class LayerSearch {
     /** The unvisited neighbours of the element that is being expanded. */
     private int[] batch = {};
 
-    /** Uses the results of {@link Vector#preload}, so that the JIT keeps the reads. */
+    /** Uses the values that {@link #preload} reads, so that the JIT keeps the reads. */
     @SuppressWarnings("UnusedVariable")
     private int preloaded;
 
@@ -54,25 +54,29 @@ final class LayerSearch {
         return true;
     }
 
-    /** Returns the number of visits. The vectors are loaded before any is compared, so that cache misses overlap. */
+    /** Returns the number of visits. */
     private int expand(Links links, int maxVisits) {
         if (batch.length < links.size()) {
             batch = new int[links.size()];
         }
-        int unvisited = 0;
-        for (int i = 0; i < links.size(); i++) {
-            int target = links.target(i);
-            batch[unvisited] = target;
-            unvisited += visited.add(target) ? 1 : 0;
-        }
-        int visits = Math.min(unvisited, maxVisits);
-        for (int i = 0; i < visits; i++) {
-            preloaded |= elements.vector(batch[i]).preload();
-        }
+        int visits = Math.min(visited.addTargets(links, batch), maxVisits);
+        preload(visits);
         for (int i = 0; i < visits; i++) {
             visit(batch[i]);
         }
         return visits;
+    }
+
+    /** Reads the objects and then the components of the batch in short loops, in which the cache misses overlap. */
+    private void preload(int count) {
+        int any = 0;
+        for (int i = 0; i < count; i++) {
+            any |= Float.floatToRawIntBits(elements.vector(batch[i]).range);
+        }
+        for (int i = 0; i < count; i++) {
+            any |= elements.vector(batch[i]).preload();
+        }
+        preloaded = any;
     }
 
     private void visit(int index) {

@@ -27,6 +27,18 @@ final class Marks {
         return added;
     }
 
+    /** Adds the targets of links, and returns the number of new ones, which it copies to the start of {@code added}. */
+    int addTargets(Links links, int[] added) {
+        int count = 0;
+        for (int i = 0; i < links.size(); i++) {
+            int target = links.target(i);
+            added[count] = target;
+            count += -((epochs[target] ^ epoch) & 0xff) >>> 31; // 1 if they differ; a branch would be unpredictable
+            epochs[target] = epoch;
+        }
+        return count;
+    }
+
     boolean contains(int index) {
         return epochs[index] == epoch;
     }

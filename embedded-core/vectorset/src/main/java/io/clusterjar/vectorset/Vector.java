@@ -33,6 +33,6 @@ abstract sealed class Vector permits ByteVector, FloatVector, BitVector {
 
     abstract Probe probe();
 
-    /** Reads from each cache line of the components, because Java cannot prefetch. The result has no meaning. */
+    /** Reads the components into the CPU's cache, because Java cannot prefetch. The result has no meaning. */
     abstract int preload();
 }
