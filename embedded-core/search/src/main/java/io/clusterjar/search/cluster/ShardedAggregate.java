@@ -43,7 +43,7 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
             out.number(row.distance());
         });
         out.texts(rows.warnings());
-        out.number(rows.scoreDivisor());
+        out.addition(Double.doubleToRawLongBits(rows.scoreDivisor()));
     }
 
     static ShardRows read(StepReader in) {
@@ -52,6 +52,6 @@ record ShardedAggregate(AggregateCommands commands, Indexes indexes) implements 
                 in.integer(),
                 in.list(() -> new ShardRows.Document(in.fields(), in.texts(), in.number())),
                 in.texts(),
-                in.number());
+                Double.longBitsToDouble(in.addition()));
     }
 }

@@ -10,6 +10,9 @@ import io.clusterjar.search.result.Stopwatch;
 
 /** {@code FT.HYBRID} on all shards. The receiving node merges each ranking before it fuses them. */
 record ShardedHybrid(HybridCommands commands) implements ShardedRead {
+    /** Starts a result. Releases without it load other columns, so both sides must refuse each other's results. */
+    private static final String LAYOUT = "hybrid-2";
+
     @Override
     public Shards.Merger begin(Call call) {
         Stopwatch stopwatch = commands.stopwatch();
@@ -30,12 +33,16 @@ record ShardedHybrid(HybridCommands commands) implements ShardedRead {
     }
 
     static void write(StepWriter out, ShardRankings rankings) {
+        out.text(LAYOUT);
         ShardedSearch.write(out, rankings.text());
         ShardedSearch.write(out, rankings.vector());
         ShardedAggregate.write(out, rankings.rows());
     }
 
     static ShardRankings read(StepReader in) {
+        if (!in.text().equals(LAYOUT)) {
+            throw StepReader.invalid();
+        }
         return new ShardRankings(ShardedSearch.read(in), ShardedSearch.read(in), ShardedAggregate.read(in));
     }
 }

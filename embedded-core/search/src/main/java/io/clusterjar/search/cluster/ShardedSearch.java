@@ -36,8 +36,8 @@ record ShardedSearch(SearchCommands commands, Indexes indexes) implements Sharde
         out.texts(hits.leadingFields());
         out.list(hits.hits(), hit -> write(out, hit));
         out.texts(hits.warnings());
-        out.integer(hits.isPartial() ? 1 : 0);
-        out.number(hits.scoreDivisor());
+        out.addition(hits.isPartial() ? 1 : 0);
+        out.addition(Double.doubleToRawLongBits(hits.scoreDivisor()));
     }
 
     static ShardHits read(StepReader in) {
@@ -47,8 +47,8 @@ record ShardedSearch(SearchCommands commands, Indexes indexes) implements Sharde
                 in.texts(),
                 in.list(() -> readHit(in)),
                 in.texts(),
-                in.integer() != 0,
-                in.number());
+                in.addition() != 0,
+                Double.longBitsToDouble(in.addition()));
     }
 
     private static void write(StepWriter out, Hit hit) {

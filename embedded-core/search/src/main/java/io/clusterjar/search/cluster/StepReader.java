@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.search.expression.Datum;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,9 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads what a {@link StepWriter} on another node wrote. Any other content fails the client's command. */
 final class StepReader {
     private final Iterator<RespValue> values;
+    private final Iterator<RespValue> additions;
 
     StepReader(RespValue reply) {
-        values = elements(reply).iterator();
+        List<RespValue> all = elements(reply);
+        values = all.iterator();
+        additions = !all.isEmpty() && all.get(all.size() - 1) instanceof RespValue.Array last
+                ? last.elements().iterator()
+                : Collections.emptyIterator();
     }
 
     static List<RespValue> elements(RespValue reply) {
@@ -35,6 +41,17 @@ final class StepReader {
 
     double number() {
         return Double.longBitsToDouble(integer());
+    }
+
+    /** Returns the next {@linkplain StepWriter#addition addition}, or 0 if an older release sent none. */
+    long addition() {
+        if (!additions.hasNext()) {
+            return 0;
+        }
+        if (additions.next() instanceof RespValue.Int integer) {
+            return integer.value();
+        }
+        throw invalid();
     }
 
     @Nullable

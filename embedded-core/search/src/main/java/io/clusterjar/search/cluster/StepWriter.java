@@ -3,7 +3,9 @@ package io.clusterjar.search.cluster;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.search.expression.Datum;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the result of a shard step as one flat array, which {@link StepReader} reads in the same order. Numbers keep
  * all their bits, and a list is its length followed by its elements.
+ *
+ * <p>Nodes of two releases query each other during a rolling upgrade, so the flat values of a query keep their layout.
+ * Newer values are {@linkplain #addition additions}: one nested array at the end, which an older node does not read.
  */
 final class StepWriter {
     static final int ABSENT = 0;
@@ -22,6 +27,7 @@ final class StepWriter {
 
     private final Reply reply;
     private final int start;
+    private final List<Long> additions = new ArrayList<>();
     private long count;
 
     StepWriter(Reply reply) {
@@ -36,6 +42,10 @@ final class StepWriter {
 
     void number(double value) {
         integer(Double.doubleToRawLongBits(value));
+    }
+
+    void addition(long value) {
+        additions.add(value);
     }
 
     void text(@Nullable String value) {
@@ -85,6 +95,11 @@ final class StepWriter {
     }
 
     CallOutcome finish() {
+        if (!additions.isEmpty()) {
+            reply.array(additions.size());
+            additions.forEach(reply::integer);
+            count++;
+        }
         reply.out().insertArrayHeader(start, count);
         return reply.done();
     }
