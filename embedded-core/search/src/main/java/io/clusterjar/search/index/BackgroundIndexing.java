@@ -85,7 +85,6 @@ final class BackgroundIndexing {
 
     private void onStopped(Indexer indexer) {
         if (indexer.lacksMemory()) {
-            context.memory().onReleased();
             context.log()
                     .warning("Not enough memory to index the keys of "
                             + indexer.index().name() + ". Its queries fail with an OOM error");

@@ -4,7 +4,6 @@ import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.text.Language;
 import java.util.Arrays;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One version of a key in an index. Each write of the key replaces it with a document that has a higher ID. */
@@ -50,12 +49,12 @@ public final class Document {
     }
 
     /** Adds the posting of a term of this document's content, and the term to the dictionary if it is new. */
-    void addTo(Map<String, TermPostings> dictionary, String term, Posting posting) {
-        TermPostings known = dictionary.get(term);
+    void addTo(TermDictionary dictionary, String term, Posting posting) {
+        TermPostings known = dictionary.find(term);
         TermPostings list = known == null ? new TermPostings(term) : known;
         list.add(posting);
         if (known == null) {
-            dictionary.put(term, list);
+            dictionary.add(list);
         }
         terms[termCount++] = list;
         positionCount += posting.positions().length;
@@ -75,7 +74,7 @@ public final class Document {
     }
 
     /** Removes this document from all lists, and the terms that only it has from the dictionary. */
-    void leaveLists(Map<String, TermPostings> dictionary) {
+    void leaveLists(TermDictionary dictionary) {
         for (int i = 0; i < termCount; i++) {
             terms[i].remove(id);
             if (terms[i].isEmpty()) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,7 @@ public final class Index {
     final IndexMemory memory;
     private Postings<Document> documents = new Postings<>();
     private Map<String, Document> documentsByKey = new HashMap<>();
-    private final NavigableMap<String, TermPostings> terms = new TreeMap<>();
+    private final TermDictionary terms = new TermDictionary();
     private final List<FieldData> fields = new ArrayList<>();
     private final IndexErrors errors = new IndexErrors();
     private final boolean[] usedDialects = new boolean[DIALECTS];
@@ -191,12 +190,12 @@ public final class Index {
 
     /** Returns the words of all text fields in byte order, with their stems, phonetic codes and synonym groups. */
     public NavigableMap<String, TermPostings> terms() {
-        return Collections.unmodifiableNavigableMap(terms);
+        return terms.sorted();
     }
 
     /** Returns the postings of a word, or of a stem, phonetic code or synonym group with its prefix. */
     public TermPostings postings(String term) {
-        TermPostings found = terms.get(term);
+        TermPostings found = terms.find(term);
         return found == null ? new TermPostings(term) : found;
     }
 

@@ -10,8 +10,12 @@ final class IndexMemory {
     /** An entry of one document for a term, a tag, a number or a place, if no other document shares its list. */
     static final int ENTRY_BYTES = 256;
 
+    /** Less garbage is not worth measuring the heap again. */
+    private static final long MIN_RELEASED_BYTES = 1 << 20;
+
     private final Memory memory;
     private boolean isOptional;
+    private long reservedBytes;
 
     IndexMemory(Memory memory) {
         this.memory = memory;
@@ -33,6 +37,19 @@ final class IndexMemory {
     void reserve(long bytes) {
         if (!(isOptional ? memory.canStore(bytes) : memory.canAllocate(bytes))) {
             throw new OutOfMemoryError("The heap has no room for " + bytes + " more bytes of an index");
+        }
+        reservedBytes += bytes;
+    }
+
+    /** Returns the sum of all reservations so far. */
+    long reservedBytes() {
+        return reservedBytes;
+    }
+
+    /** Signals that everything reserved since {@link #reservedBytes} had a value is garbage. */
+    void releaseSince(long earlierBytes) {
+        if (reservedBytes - earlierBytes >= MIN_RELEASED_BYTES) {
+            memory.onReleased();
         }
     }
 }

@@ -149,7 +149,7 @@ final class Indexer {
                 abandon(); // A key may be neither indexed nor recorded as missing.
             }
         }
-        if (lacksMemory() && index.memory.isOptional()) {
+        if (!isAbandoned && lacksMemory() && index.memory.isOptional()) {
             abandon();
         } else if (backlog.isEmpty()) {
             backlog = new Backlog(); // The tables of the old one do not shrink.
@@ -162,6 +162,7 @@ final class Indexer {
     private void abandon() {
         isAbandoned = true;
         clear();
+        index.memory.releaseSince(0);
     }
 
     private void runTask(Database db, long nowMs) {
@@ -270,6 +271,7 @@ final class Indexer {
         if (index.maxId == MAX_ID) {
             renumber(db, nowMs);
         }
+        long reservedBytes = index.memory.reservedBytes();
         try {
             remove(key);
             add(db, key, nowMs);
@@ -278,6 +280,7 @@ final class Indexer {
         } catch (OutOfMemoryError e) {
             remove(key);
             postponed.add(key);
+            index.memory.releaseSince(reservedBytes);
             index.errors().add(key, "Not enough memory to index the document");
             return false;
         }

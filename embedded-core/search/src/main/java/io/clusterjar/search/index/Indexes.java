@@ -212,7 +212,6 @@ public final class Indexes implements KeyspaceListener {
             indexer.work(database(), context.nowMs(), inlineSteps(call));
         }
         if (indexer.isAbandoned() && !call.mustObey()) {
-            context.memory().onReleased();
             throw new CommandError("OOM Not enough memory to index the existing keys. Index fewer keys or fields,"
                     + " or enlarge the heap");
         }
