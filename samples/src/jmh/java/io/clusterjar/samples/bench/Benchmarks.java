@@ -74,6 +74,7 @@ public final class Benchmarks {
                     case EDGE -> new EdgeSection(jvms, options.sizes()).write(report);
                     case SITE -> new SiteSection(jvms, options.sizes()).write(report);
                     case SEARCH -> new ScenarioSections(jvms, options.sizes()).writeSearch(report);
+                    case INDEXING -> new IndexingSection(jvms, options.sizes()).write(report);
                     case VECTORSET -> new VectorSetSection(options.sizes()).write(report);
                 }
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
