@@ -69,10 +69,10 @@ record ShardedInfo(AdminCommands commands) implements ShardedRead {
             out.text(field.getKey());
             write(out, field.getValue());
         });
-        out.integer(numbers.progress().done());
-        out.integer(numbers.progress().remaining());
-        out.integer(numbers.progress().isRunning() ? 1 : 0);
-        out.integer(numbers.progress().lacksMemory() ? 1 : 0);
+        out.addition(numbers.progress().done());
+        out.addition(numbers.progress().remaining());
+        out.addition(numbers.progress().isRunning() ? 1 : 0);
+        out.addition(numbers.progress().lacksMemory() ? 1 : 0);
     }
 
     private static IndexStatistics read(StepReader in) {
@@ -85,7 +85,7 @@ record ShardedInfo(AdminCommands commands) implements ShardedRead {
                 readSizes(in),
                 readFailures(in),
                 readFieldFailures(in),
-                new Progress(in.integer(), in.integer(), in.integer() != 0, in.integer() != 0));
+                new Progress(in.addition(), in.addition(), in.addition() != 0, in.addition() != 0));
     }
 
     private static IndexSizes readSizes(StepReader in) {
