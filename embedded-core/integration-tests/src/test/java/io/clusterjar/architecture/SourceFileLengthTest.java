@@ -39,6 +39,7 @@ class SourceFileLengthTest {
             Map.entry("AofWriter.java", "One state machine: written, synced and awaited offsets"),
             Map.entry("BucketTable.java", "One data structure: a hash table that is resized incrementally"),
             Map.entry("PageAllocator.java", "One data structure: pages, their free lists and their evacuation"),
+            Map.entry("Database.java", "The operations on one database, each of which notifies its listeners"),
             Map.entry("KeyTable.java", "One data structure: the keys of a database"),
             Map.entry("EngineCall.java", "One interface: the engine's implementation of Call"),
             Map.entry("ServerConfig.java", "Parameter values, accessed by name, by type and as text"),

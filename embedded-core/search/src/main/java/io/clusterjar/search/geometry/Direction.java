@@ -1,5 +1,7 @@
 package io.clusterjar.search.geometry;
 
+import io.clusterjar.engine.util.Numbers;
+
 /** A vector from the centre of the sphere. One of length 1 is a point of the surface, and z points north. */
 record Direction(double x, double y, double z) {
     private static final double FULL_TURN = 360;
@@ -8,8 +10,8 @@ record Direction(double x, double y, double z) {
     /** Returns a point. All spellings of it, such as longitudes 180 and -180, give equal vectors. */
     static Direction of(Coordinate degrees) {
         if (Math.abs(degrees.y()) > POLE) {
-            throw Geometry.invalid(
-                    "latitude " + degrees.y() + " is not between -90 and 90. Use GEOSHAPE FLAT for a plane");
+            throw Geometry.invalid("latitude " + Numbers.formatShortest(degrees.y())
+                    + " is not between -90 and 90. Use GEOSHAPE FLAT for a plane");
         }
         if (Math.abs(degrees.y()) == POLE) {
             return new Direction(0, 0, Math.signum(degrees.y()));

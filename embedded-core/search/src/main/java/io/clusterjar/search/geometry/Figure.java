@@ -71,4 +71,9 @@ abstract sealed class Figure<P, E extends Edge<P, E>> permits FlatFigure, Spheri
         }
         return false;
     }
+
+    @Override
+    public final String toString() {
+        return edges.toString();
+    }
 }

@@ -1,6 +1,7 @@
 package io.clusterjar.search.geometry;
 
 import io.clusterjar.engine.command.StepBudget;
+import io.clusterjar.engine.util.Numbers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -75,7 +76,7 @@ final class SphericalFigure extends Figure<Direction, Arc> implements Geometry {
     }
 
     private static String format(Coordinate point) {
-        return "(" + point.x() + " " + point.y() + ")";
+        return "(" + Numbers.formatShortest(point.x()) + " " + Numbers.formatShortest(point.y()) + ")";
     }
 
     /**

@@ -92,4 +92,9 @@ public final class Shape {
             case DISJOINT -> !geometry.intersects(other.geometry, budget);
         };
     }
+
+    @Override
+    public String toString() {
+        return geometry.toString();
+    }
 }

@@ -67,7 +67,7 @@ class SphericalShapeTest {
             delimiter = '|',
             value = {
                 "POINT(1 90.5)|latitude 90.5 is not between -90 and 90",
-                "POLYGON((10 20,-170 -20,50 50,10 20))|the edge from (10.0 20.0) to (-170.0 -20.0) joins opposite",
+                "POLYGON((10 20,-170 -20,50 50,10 20))|the edge from (10 20) to (-170 -20) joins opposite",
                 "POLYGON((-180 -90,180 -90,180 90,-180 90,-180 -90))|joins opposite points",
                 "POLYGON((-180 -85,180 -85,180 85,-180 85,-180 -85))|on one great circle",
                 "POLYGON((0 0,120 0,-120 0,0 0))|on one great circle",
