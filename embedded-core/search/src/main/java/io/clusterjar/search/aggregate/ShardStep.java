@@ -39,7 +39,8 @@ final class ShardStep {
         query = Query.parse(index, request.query(), request.options());
         plan = new Plan(request, index.schema(), query.distanceNames());
         loader = new FieldLoader(call, index, request.options().dialect());
-        work = new Work(call, request.options().budget());
+        // A cursor loads the rows of all its reads at once, so the timeout of one read must not limit that.
+        work = new Work(call, request.withCursor() ? Timeouts.budget(0) : request.options().budget());
     }
 
     /** Returns the rows. If the configuration allows it, a timeout ends them with a warning instead of an error. */
@@ -66,7 +67,7 @@ final class ShardStep {
         Predicate<Document> isVisible = document -> keyFilter.test(Bytes.latin1(document.key()));
         List<Match> matches =
                 query.runUntilTimeout(new VectorQueries(index), request.addsScores(), isVisible, call::hasMemoryFor);
-        if (query.isPartial()) {
+        if (query.isPartial() && !request.withCursor()) {
             work.renew(call, request.options().budget());
         }
         long needed = knn == null && !request.countsAll() ? rowsToRead() : Long.MAX_VALUE;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class AggregateTimeoutTest {
     private static final String TIMEOUT = "Timeout limit was reached";
     private static final int DOCUMENTS = 8;
+    private static final int MORE_DOCUMENTS = 1000;
 
     /** Takes more than a third of the steps of one millisecond for each row. */
     private static final String SLOW = ("FILTER strlen('" + "x".repeat(60_000) + "') ").repeat(20);
@@ -79,18 +80,13 @@ class AggregateTimeoutTest {
     @EnumSource
     void shouldReturnTheMatchesBeforeATimeoutOfTheQuery(Topology topology) {
         try (Deployment redis = numbers(new Deployment(topology))) {
-            int documents = 1000;
-            IntStream.range(0, documents).forEach(n -> redis.write("HSET {one}" + n + " n " + n));
-            String query = IntStream.rangeClosed(1, 500)
-                    .mapToObj(n -> "(-@n==-" + n + ")")
-                    .collect(Collectors.joining());
-            String request = "FT.AGGREGATE i " + query + " DIALECT 2 TIMEOUT 1";
+            String request = slowQuery(redis);
 
             assertThatThrownBy(() -> redis.send(request)).hasMessageContaining(TIMEOUT);
             redis.send("HELLO 3");
             Object reply = redis.send(request);
             assertThat(part(reply, "warning")).isEqualTo(List.of(TIMEOUT));
-            assertThat(part(reply, "results")).hasSizeBetween(DOCUMENTS + 1, documents - 1);
+            assertThat(part(reply, "results")).hasSizeBetween(DOCUMENTS + 1, MORE_DOCUMENTS - 1);
         }
     }
 
@@ -109,9 +105,9 @@ class AggregateTimeoutTest {
     @Test
     void shouldWarnOnEveryReadWhenTheInputOfACursorIsPartial() {
         try (Deployment redis = numbers(new Deployment(Topology.STANDALONE))) {
-            redis.write("HSET large n 99 unindexed " + "x".repeat(4_000_000));
+            String request = slowQuery(redis) + " SORTBY 1 @n WITHCURSOR COUNT 1";
             redis.send("HELLO 3");
-            List<?> first = (List<?>) redis.send("FT.AGGREGATE i * LOAD * SORTBY 1 @n TIMEOUT 1 WITHCURSOR COUNT 1");
+            List<?> first = (List<?>) redis.send(request);
             String next = "FT.CURSOR READ i " + first.get(1);
 
             assertThat(part(((List<?>) redis.send(next)).get(0), "warning")).isEqualTo(List.of(TIMEOUT));
@@ -128,6 +124,35 @@ class AggregateTimeoutTest {
             assertThatThrownBy(() -> redis.aggregate(SLOW + "SORTBY 1 @n TIMEOUT 1"))
                     .hasMessageContaining(TIMEOUT);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReturnEveryRowOfACursorWhenLoadingAllExceedsOneTimeout(Topology topology) {
+        try (Deployment redis = numbers(new Deployment(topology))) {
+            for (int n = 0; n < DOCUMENTS; n++) {
+                redis.write("HSET {one}" + n + " n 1 unindexed " + "x".repeat(1_000_000));
+            }
+            redis.send("HELLO 3");
+            List<?> read = (List<?>) redis.send("FT.AGGREGATE i * LOAD * TIMEOUT 1 WITHCURSOR COUNT 1");
+            int rows = part(read.get(0), "results").size();
+            while (!read.get(1).equals(0L)) {
+                assertThat(part(read.get(0), "warning")).isEmpty();
+                read = (List<?>) redis.send("FT.CURSOR READ i " + read.get(1));
+                rows += part(read.get(0), "results").size();
+            }
+
+            assertThat(rows).isEqualTo(2 * DOCUMENTS);
+        }
+    }
+
+    /** Adds documents, and returns a request whose query times out after some of them. */
+    private static String slowQuery(Deployment redis) {
+        IntStream.range(0, MORE_DOCUMENTS).forEach(n -> redis.write("HSET {one}" + n + " n " + n));
+        String query = IntStream.rangeClosed(1, 500)
+                .mapToObj(n -> "(-@n==-" + n + ")")
+                .collect(Collectors.joining());
+        return "FT.AGGREGATE i " + query + " DIALECT 2 TIMEOUT 1";
     }
 
     private static Deployment numbers(Deployment redis) {
