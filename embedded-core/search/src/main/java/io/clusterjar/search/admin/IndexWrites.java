@@ -60,6 +60,9 @@ final class IndexWrites {
         }
         boolean hasAlias = fields.size() > 2 && fields.get(1).equalsIgnoreCase("AS");
         if (strictness == Strictness.STRICT || index.schema().field(fields.get(hasAlias ? 2 : 0)) == null) {
+            if (!scans) {
+                indexes.awaitBacklog(call, index); // Otherwise, only the rest of a scan would get the new fields.
+            }
             indexes.extend(index, index.schema().with(fields));
             Requests.propagateAs(call, "_FT._ALTERIFNX");
             if (scans) {

@@ -40,7 +40,9 @@ final class ShardStep {
         plan = new Plan(request, index.schema(), query.distanceNames());
         loader = new FieldLoader(call, index, request.options().dialect());
         // A cursor loads the rows of all its reads at once, so the timeout of one read must not limit that.
-        work = new Work(call, request.withCursor() ? Timeouts.budget(0) : request.options().budget());
+        work = new Work(
+                call,
+                request.withCursor() ? Timeouts.budget(0) : request.options().budget());
     }
 
     /** Returns the rows. If the configuration allows it, a timeout ends them with a warning instead of an error. */

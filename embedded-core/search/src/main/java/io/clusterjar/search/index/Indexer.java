@@ -22,6 +22,11 @@ final class Indexer {
     /** With more refreshes waiting, one scan replaces them all. */
     static final int MAX_REFRESHES = 4096;
 
+    /** The pause after an abandoned scan. It doubles, because each attempt fills the heap. */
+    static final long FIRST_RETRY_MS = 1000;
+
+    private static final long MAX_RETRY_MS = 600_000;
+
     private static final int MAX_ID = Integer.MAX_VALUE - 1;
 
     /** The cost of looking up a key, in the steps of {@link DocumentContent}. */
@@ -44,6 +49,8 @@ final class Indexer {
     private Backlog backlog = new Backlog();
     private boolean listingLacksMemory;
     private boolean isAbandoned;
+    private long abandonedAtMs;
+    private long retryMs;
     private long latestMs;
     private long spentSteps;
     private long doneCount;
@@ -74,7 +81,7 @@ final class Indexer {
         return isAbandoned || listingLacksMemory || !postponed.isEmpty();
     }
 
-    /** Returns true if an optional scan did not fit in memory. The index is then empty, and ignores all changes. */
+    /** Returns true if an optional scan did not fit in memory. The index is then empty until {@link #retryScan}. */
     boolean isAbandoned() {
         return isAbandoned;
     }
@@ -98,6 +105,14 @@ final class Indexer {
         backlog = Backlog.ofScan();
         hasScanned = true;
         markApplied();
+    }
+
+    /** Begins an abandoned scan again if its pause is over. The heap may have been full only for a moment. */
+    void retryScan(long nowMs) {
+        if (isAbandoned && Math.abs(nowMs - abandonedAtMs) >= retryMs) {
+            isAbandoned = false;
+            beginScan();
+        }
     }
 
     /** Begins to apply the fields and synonyms that were added since the last scan or refresh. */
@@ -146,11 +161,11 @@ final class Indexer {
             try {
                 runTask(db, nowMs);
             } catch (OutOfMemoryError e) {
-                abandon(); // A key may be neither indexed nor recorded as missing.
+                abandon(nowMs); // A key may be neither indexed nor recorded as missing.
             }
         }
         if (!isAbandoned && lacksMemory() && index.memory.isOptional()) {
-            abandon();
+            abandon(nowMs);
         } else if (backlog.isEmpty()) {
             backlog = new Backlog(); // The tables of the old one do not shrink.
             doneCount = 0;
@@ -159,8 +174,10 @@ final class Indexer {
         return spentSteps - start;
     }
 
-    private void abandon() {
+    private void abandon(long nowMs) {
         isAbandoned = true;
+        abandonedAtMs = nowMs;
+        retryMs = Math.min(MAX_RETRY_MS, Math.max(FIRST_RETRY_MS, 2 * retryMs));
         clear();
         index.memory.releaseSince(0);
     }

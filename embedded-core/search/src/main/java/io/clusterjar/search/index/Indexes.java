@@ -117,23 +117,32 @@ public final class Indexes implements KeyspaceListener {
 
     private Indexer requireComplete(Call call, String name) {
         Indexer indexer = requireCurrent(call, name);
-        if (indexer.isBusy()) {
-            if (context.canPostpone(call)) {
-                throw new WaitingCommands.IndexBusyException();
-            }
-            indexer.work(database(), call.nowMs(), Long.MAX_VALUE);
-        }
+        indexer.retryScan(call.nowMs());
+        background.add(indexer);
+        awaitBacklog(call, indexer.index());
         Index index = indexer.index();
         index.countUse(call.nowMs());
         if (indexer.isAbandoned()) {
-            throw new CommandError("OOM Not enough memory to index the existing keys of " + index.name()
-                    + ". Drop the index without its documents, then index fewer keys or fields, or enlarge the heap");
+            throw new CommandError(
+                    "OOM Not enough memory to index the existing keys of " + index.name()
+                            + ". A later query tries again. Delete keys, drop the index without its documents, or enlarge the heap");
         }
         if (indexer.lacksMemory()) {
             throw new CommandError("OOM Not enough memory to index all keys of " + index.name()
                     + ". Delete keys, drop the index without its documents, or enlarge the heap");
         }
         return indexer;
+    }
+
+    /** Waits like {@link #require} until an index has no backlog, but does not fail if it leaves keys out. */
+    public void awaitBacklog(Call call, Index index) {
+        Indexer indexer = indexer(index);
+        if (indexer.isBusy()) {
+            if (context.canPostpone(call)) {
+                throw new WaitingCommands.IndexBusyException();
+            }
+            indexer.work(database(), call.nowMs(), Long.MAX_VALUE);
+        }
     }
 
     /** Works like {@link #require}, but never waits, and also returns an index that leaves keys out. */

@@ -149,9 +149,8 @@ class AggregateTimeoutTest {
     /** Adds documents, and returns a request whose query times out after some of them. */
     private static String slowQuery(Deployment redis) {
         IntStream.range(0, MORE_DOCUMENTS).forEach(n -> redis.write("HSET {one}" + n + " n " + n));
-        String query = IntStream.rangeClosed(1, 500)
-                .mapToObj(n -> "(-@n==-" + n + ")")
-                .collect(Collectors.joining());
+        String query =
+                IntStream.rangeClosed(1, 500).mapToObj(n -> "(-@n==-" + n + ")").collect(Collectors.joining());
         return "FT.AGGREGATE i " + query + " DIALECT 2 TIMEOUT 1";
     }
 

@@ -105,6 +105,19 @@ class BackgroundIndexingTest {
     }
 
     @Test
+    void shouldSkipEveryExistingKeyWhenAlterSkipsThemDuringScan() {
+        try (EmbeddedRedis redis = configure(EmbeddedRedis.builder()).startStepped(1);
+                LocalClient client = redis.client()) {
+            startIndexing(redis.initialMaster());
+
+            run(client, "FT.ALTER i SKIPINITIALSCAN SCHEMA ADD t AS g TAG");
+
+            assertThat(run(client, "FT.SEARCH i @g:{lamp} LIMIT 0 0")).isEqualTo(List.of(0L));
+            assertThat(run(client, COUNT)).isEqualTo(List.of(KEYS));
+        }
+    }
+
+    @Test
     void shouldFollowChangesOnMasterAndReplicaWhenScanIsHalfDone() {
         try (EmbeddedRedis redis =
                 configure(EmbeddedRedis.builder().replicas(1)).startStepped(1)) {
