@@ -170,6 +170,28 @@ class BacklogTest {
     }
 
     @Test
+    void shouldRepeatAbandonedScanWhenGrowingPauseIsOver() {
+        fill();
+        Indexer indexer = newIndexer("SCHEMA t TEXT");
+        indexer.index().memory.setOptional(true);
+        memory.isFull = true;
+        finish(indexer);
+
+        indexer.retryScan(Indexer.FIRST_RETRY_MS - 1);
+        assertThat(indexer.isBusy()).isFalse();
+        indexer.retryScan(Indexer.FIRST_RETRY_MS);
+        indexer.work(db, Indexer.FIRST_RETRY_MS, Long.MAX_VALUE);
+        memory.isFull = false;
+        indexer.retryScan(3 * Indexer.FIRST_RETRY_MS - 1);
+        assertThat(indexer.isAbandoned()).isTrue();
+        indexer.retryScan(3 * Indexer.FIRST_RETRY_MS);
+        finish(indexer);
+
+        assertThat(keys(indexer)).hasSize(KEYS);
+        assertThat(indexer.lacksMemory()).isFalse();
+    }
+
+    @Test
     void shouldResumeInOrderWhenRequiredScanHasMemoryAgain() {
         fill();
         Indexer indexer = newIndexer("SCHEMA t TEXT");
