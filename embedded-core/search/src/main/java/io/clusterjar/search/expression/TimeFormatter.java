@@ -35,7 +35,7 @@ final class TimeFormatter {
         return result.toString();
     }
 
-    /** Throws if further modifiers stand at the position, and the conversion after them is a known one. */
+    /** Throws if there are further modifiers at the position, and the conversion after them is a known one. */
     private static void checkModifiers(LocalDateTime time, String pattern, int position) {
         int end = position;
         while (end < pattern.length() && MODIFIERS.indexOf(pattern.charAt(end)) >= 0) {
