@@ -19,7 +19,7 @@ class ShapeQueriesTest {
             assertThat(server.search("@plane:[WITHIN $p]", "PARAMS", "2", "p", AREA))
                     .isEqualTo("zambia");
             assertThat(server.search("@globe:[CONTAINS $p]", "PARAMS", "2", "p", "POINT(1 100)"))
-                    .contains("latitude 100.0", "FLAT");
+                    .contains("latitude 100 ", "FLAT");
         }
     }
 }
