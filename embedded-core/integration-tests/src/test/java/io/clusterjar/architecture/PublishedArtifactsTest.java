@@ -17,7 +17,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/** Checks the BOM and docs/reference/supported-versions.md against the POMs of the published artifacts. */
+/** Checks the BOM and the manual's tables of artifacts and versions against the POMs of the published artifacts. */
 class PublishedArtifactsTest {
     private static final Path ROOT = Repository.ROOT;
 
@@ -117,8 +117,8 @@ class PublishedArtifactsTest {
         }
     }
 
-    private static String page() throws IOException {
-        return Files.readString(ROOT.resolve("docs/reference/supported-versions.md"));
+    private static String page(String name) throws IOException {
+        return Files.readString(ROOT.resolve("docs/reference/" + name));
     }
 
     @Test
@@ -134,7 +134,7 @@ class PublishedArtifactsTest {
 
     @Test
     void shouldDocumentTheDependenciesOfEachArtifact() throws IOException {
-        String page = page();
+        String page = page("artifacts.md");
 
         published().forEach((artifact, pom) -> assertThat(page)
                 .contains("| `" + artifact + "` | `" + pom.property("module.name") + "` | `"
@@ -148,7 +148,7 @@ class PublishedArtifactsTest {
         Pom spring = Pom.of("embedded-spring");
         Pom oldest = Pom.of("embedded-junit5/src/test/frameworks/oldest");
 
-        assertThat(page())
+        assertThat(page("supported-versions.md"))
                 .contains(
                         "| JUnit " + parent.property("junit.version") + " | Jedis " + parent.property("jedis.version")
                                 + ", Lettuce " + parent.property("lettuce.version") + ", Redisson "
