@@ -4,6 +4,7 @@ import io.clusterjar.engine.port.time.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds bus packets from the cluster state and sends them. */
@@ -159,18 +160,15 @@ final class BusSender {
 
     /** Sends a packet to all connected nodes that have completed the handshake. */
     void broadcast(BusPacket packet) {
-        broadcast(packet, null);
+        broadcast(packet, any -> true);
     }
 
-    /** Sends a packet to all connected nodes of a shard, or of all shards if {@code shardId} is null. */
-    void broadcast(BusPacket packet, @Nullable String shardId) {
+    /** Sends a packet to all connected nodes that match {@code filter}. */
+    void broadcast(BusPacket packet, Predicate<KnownNode> filter) {
         int length = write(packet);
         for (KnownNode node : state.snapshot()) {
             BusLink link = node.link();
-            if (link != null
-                    && !node.isMyself()
-                    && !node.inHandshake()
-                    && (shardId == null || shardId.equals(node.shardId()))) {
+            if (link != null && !node.isMyself() && !node.inHandshake() && filter.test(node)) {
                 counters.countSent(packet.type, length);
                 link.send(bytes, length, packet.type);
             }
@@ -178,14 +176,20 @@ final class BusSender {
         trim();
     }
 
-    /** Sends a pong to all connected nodes, or only to the replicas of this node or of its master. */
-    void broadcastPong(boolean localReplicasOnly, long nowMs) {
+    /** Sends a pong to all connected nodes. */
+    void broadcastPong(long nowMs) {
+        sendPongs(any -> true, nowMs);
+    }
+
+    /** Sends a pong to the replicas of this node or of its master. */
+    void pongLocalReplicas(long nowMs) {
+        sendPongs(this::isLocalReplica, nowMs);
+    }
+
+    private void sendPongs(Predicate<KnownNode> filter, long nowMs) {
         for (KnownNode node : state.snapshot()) {
             BusLink link = node.link();
-            if (link != null
-                    && !node.isMyself()
-                    && !node.inHandshake()
-                    && (!localReplicasOnly || isLocalReplica(node))) {
+            if (link != null && !node.isMyself() && !node.inHandshake() && filter.test(node)) {
                 sendPing(link, BusType.PONG, nowMs);
             }
         }

@@ -5,6 +5,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ClusterFeature;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.IpLiterals;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,14 +144,15 @@ public record ClientDetails(String ipv4, String ipv6, int port, int tlsPort, Str
 
     /** Returns these details with a field applied, or null if the version does not know the field. */
     @Nullable
-    ClientDetails withField(String name, String value, ServerProfile profile, NodesFile file) {
+    ClientDetails withField(String name, String value, ServerProfile profile, ToIntFunction<String> ports) {
         boolean addresses = profile.has(ClusterFeature.CLIENT_ADDRESSES);
         boolean all = profile.has(ClusterFeature.CLIENT_PORTS_AND_ZONE);
         return switch (name) {
             case "client-ipv4" -> addresses ? new ClientDetails(value, ipv6, port, tlsPort, zone) : null;
             case "client-ipv6" -> addresses ? new ClientDetails(ipv4, value, port, tlsPort, zone) : null;
-            case "client-tcp-port" -> all ? new ClientDetails(ipv4, ipv6, file.port(value), tlsPort, zone) : null;
-            case "client-tls-port" -> all ? new ClientDetails(ipv4, ipv6, port, file.port(value), zone) : null;
+            case "client-tcp-port" ->
+                all ? new ClientDetails(ipv4, ipv6, ports.applyAsInt(value), tlsPort, zone) : null;
+            case "client-tls-port" -> all ? new ClientDetails(ipv4, ipv6, port, ports.applyAsInt(value), zone) : null;
             case "availability-zone" -> all ? new ClientDetails(ipv4, ipv6, port, tlsPort, value) : null;
             default -> null;
         };

@@ -390,17 +390,18 @@ public final class Membership {
         BusPacket packet = sender.newPacket(shard ? BusType.PUBLISHSHARD : BusType.PUBLISH);
         packet.channel = channel.clone();
         packet.message = message.clone();
-        sender.broadcast(packet, shard ? state.myself().shardId() : null);
+        String myShardId = state.myself().shardId();
+        sender.broadcast(packet, node -> !shard || node.shardId().equals(myShardId));
     }
 
     /** Broadcasts this node's configuration immediately. */
     public void broadcastPong(long nowMs) {
-        sender.broadcastPong(false, nowMs);
+        sender.broadcastPong(nowMs);
     }
 
     /** Sends this node's state to the other replicas of its master. */
     public void pongSiblings(long nowMs) {
-        sender.broadcastPong(true, nowMs);
+        sender.pongLocalReplicas(nowMs);
     }
 
     public void requestVotes(boolean force) {

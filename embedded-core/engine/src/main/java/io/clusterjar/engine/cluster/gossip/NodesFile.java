@@ -211,7 +211,7 @@ public final class NodesFile {
         int equals = aux.indexOf('=');
         String name = equals < 0 ? aux : aux.substring(0, equals);
         String value = equals < 0 ? "" : aux.substring(equals + 1);
-        ClientDetails details = node.clientDetails().withField(name, value, profile, this);
+        ClientDetails details = node.clientDetails().withField(name, value, profile, this::port);
         if (details != null) {
             node.setClientDetails(details);
             return false;
@@ -291,7 +291,7 @@ public final class NodesFile {
         return (int) slot;
     }
 
-    int port(String text) {
+    private int port(String text) {
         long port = number(text);
         if (port < 0 || port > 65535) {
             throw parseError("invalid port: " + text);
