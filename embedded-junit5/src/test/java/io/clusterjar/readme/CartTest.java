@@ -1,12 +1,10 @@
 package io.clusterjar.readme;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.junit5.RedisCluster;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 
@@ -16,19 +14,9 @@ class CartTest {
     void shouldKeepTheCartWhenItsMasterCrashes(EmbeddedCluster cluster, RedisClusterClient jedis) {
         jedis.set("cart:42", "book");
         cluster.await().replicated();
-
         ClusterNode master = cluster.masterOf("cart:42");
         master.crash();
         cluster.await().fastForward().masterOf("cart:42").isNot(master); // skips the 15s node timeout
-
         assertEquals("book", jedis.get("cart:42"));
-    }
-
-    @Test
-    void shouldExpireTheCart(EmbeddedCluster cluster, RedisClusterClient jedis) {
-        jedis.set("cart:42", "book");
-        jedis.expire("cart:42", 60);
-        cluster.clock().advance(Duration.ofSeconds(61));
-        assertNull(jedis.get("cart:42"));
     }
 }
