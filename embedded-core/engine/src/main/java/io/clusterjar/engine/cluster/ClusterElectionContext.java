@@ -138,13 +138,15 @@ final class ClusterElectionContext implements ElectionContext {
     }
 
     @Override
-    public int shardRank() {
+    public int shardRank(long nowMs) {
         if (!has(ClusterFeature.ORDERED_ELECTIONS)) {
             return 0;
         }
+        long validityMs = validityFactor() == 0 ? Long.MAX_VALUE : nodeTimeoutMs() * validityFactor();
         int rank = 0;
         for (KnownNode node : state.nodes()) {
             if (node.isFailed()
+                    && nowMs - node.failMs() <= validityMs
                     && !node.slots().isEmpty()
                     && !node.replicas().isEmpty()
                     && node != state.myself().master()
@@ -156,9 +158,11 @@ final class ClusterElectionContext implements ElectionContext {
     }
 
     @Override
-    public boolean hasCompetitor() {
+    public boolean siblingsSeeMasterFailed() {
         KnownNode master = state.myself().master();
-        return master != null && master.okReplicas() > 1;
+        return master != null
+                && master.replicas().stream()
+                        .allMatch(replica -> replica.isMyself() || replica.hasFlag(NodeFlag.MASTER_FAILED));
     }
 
     @Override

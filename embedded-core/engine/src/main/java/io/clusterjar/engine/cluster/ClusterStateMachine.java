@@ -355,9 +355,9 @@ public final class ClusterStateMachine {
         }
 
         @Override
-        public void onVoteRequest(KnownNode from, BusPacket request, long nowMs) {
+        public boolean onVoteRequest(KnownNode from, BusPacket request, long nowMs) {
             if (settings.has(ClusterFeature.NO_VOTE_WHILE_STARTING) && membership.isStarting(nowMs)) {
-                return;
+                return false;
             }
             KnownNode master = from.master();
             VoteRequest voteRequest = new VoteRequest(
@@ -369,10 +369,12 @@ public final class ClusterStateMachine {
                     request.configEpoch,
                     request.slots,
                     (request.messageFlags & BusPacket.FORCE_ACK) != 0);
-            if (voter.onRequest(voteRequest, nowMs) == VoteDecision.GRANTED && master != null) {
+            VoteDecision decision = voter.onRequest(voteRequest, nowMs);
+            if (decision == VoteDecision.GRANTED && master != null) {
                 master.votedMs(nowMs);
                 membership.vote(from);
             }
+            return decision == VoteDecision.STALE_SLOTS;
         }
 
         @Override

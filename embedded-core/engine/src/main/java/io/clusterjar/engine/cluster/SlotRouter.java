@@ -59,6 +59,7 @@ final class SlotRouter implements Redirects {
     private int existing;
     private int database;
     private boolean readOnly;
+    private boolean countsKeys;
 
     SlotRouter(ClusterAgent agent, NodeEnvironment env, Dataset dataset, BlockedClients blockedClients) {
         this.agent = agent;
@@ -86,6 +87,8 @@ final class SlotRouter implements Redirects {
         }
         database = request.session().database();
         readOnly = request.session().readOnly();
+        // A queued SELECT can change the database, so Valkey 9 looks for the keys of a transaction only at EXEC.
+        countsKeys = !hasDatabases || exec || !transaction.isActive();
         String error = null;
         boolean shardMessages = false;
         if (exec) {
@@ -169,7 +172,9 @@ final class SlotRouter implements Redirects {
             if ((migrating || importing) && !shard) {
                 if (hasDatabases && changesDatabase(command, args)) {
                     return TRY_AGAIN;
-                } else if (!hasDatabases || !command.name().equals("clusterscan")) { // a cursor is not a missing key
+                }
+                boolean cursor = hasDatabases && command.name().equals("clusterscan"); // not a missing key
+                if (countsKeys && !cursor) {
                     countKey(args.buffer(), offset, length);
                 }
             }

@@ -18,10 +18,14 @@ public enum ClusterFeature implements Feature {
 
     /** A manual failover need not wait for the previous election to expire. */
     REPEATED_MANUAL_FAILOVER(VALKEY_8_1, VALKEY_9_1),
-    /** Replicas with equal offsets are ranked by node ID, and failed shards by shard ID. */
+    /** Replicas with equal offsets are ranked by node ID, and failed shards by shard ID. Ranks can improve. */
     ORDERED_ELECTIONS(VALKEY_8_1, VALKEY_9_1),
-    /** Election delays scale with the node timeout, and a replica without a competitor has none. */
+    /** Election delays scale with the node timeout, and the best replica has none once its siblings see the FAIL. */
     FAST_ELECTIONS(VALKEY_9_1),
+    /** A replica with replication offset 0 delays its election further. */
+    EMPTY_REPLICA_DELAY(VALKEY_9_1),
+    /** A master that denies a vote for a stale config epoch sends the current one in an UPDATE. */
+    UPDATE_AFTER_DENIED_VOTE(VALKEY_9_1),
     /** A master may vote again at once, and a replica restarts an election that a newer epoch has overtaken. */
     PROMPT_REELECTIONS(VALKEY_8_1, VALKEY_9_1),
     /** A restarted master does not vote until it may serve clients. */

@@ -10,12 +10,13 @@ import io.clusterjar.engine.profile.ClusterFeature;
  * data. It then requests votes once, in a new epoch.
  *
  * <p>Valkey also staggers the elections of shards that fail together. Valkey 9 scales all delays with the node timeout
- * and omits them if no other election can interfere.
+ * and omits them for the best replica, once every sibling has reported the failure and with it its final offset.
  */
 public final class Candidate {
     private static final int DELAY_UNIT_MS = 500;
     private static final int UNITS_PER_RANK = 2;
     private static final int UNITS_PER_NODE_TIMEOUT = 30;
+    private static final int EMPTY_REPLICA_DELAY_MS = 500;
     private static final long NEVER = Long.MIN_VALUE / 4;
     private static final long MIN_AUTH_TIMEOUT_MS = 2000;
 
@@ -72,7 +73,7 @@ public final class Candidate {
             return;
         }
         if (!votesRequested && !manual.isActive()) {
-            updateRank();
+            updateRank(nowMs);
         }
         if (nowMs < startMs) {
             return;
@@ -122,17 +123,28 @@ public final class Candidate {
             actions.scheduleAdvance();
         } else {
             rank = context.rank();
-            shardRank = context.shardRank();
-            if (context.has(ClusterFeature.FAST_ELECTIONS) && rank + shardRank == 0 && !context.hasCompetitor()) {
+            shardRank = context.shardRank(nowMs);
+            if (mayStartAtOnce()) {
                 startMs = nowMs;
                 actions.scheduleAdvance();
             } else {
                 int unitMs = delayUnitMs();
                 startMs = nowMs + random.nextInt(unitMs) + (1L + (long) rank * UNITS_PER_RANK + shardRank) * unitMs;
+                if (context.has(ClusterFeature.EMPTY_REPLICA_DELAY) && context.offset() == 0) {
+                    startMs += EMPTY_REPLICA_DELAY_MS;
+                }
             }
         }
         trace.onElectionScheduled(startMs - nowMs, rank, context.offset());
         actions.pongSiblings(nowMs);
+    }
+
+    private boolean mayStartAtOnce() {
+        return context.has(ClusterFeature.FAST_ELECTIONS)
+                && rank == 0
+                && shardRank == 0
+                && context.offset() != 0
+                && context.siblingsSeeMasterFailed();
     }
 
     /** Moves the start of the election with the wall clock. */
@@ -146,16 +158,19 @@ public final class Candidate {
                 : DELAY_UNIT_MS;
     }
 
-    /** Extends the delay if this replica's rank has worsened, and adjusts it to the current rank of the shard. */
-    private void updateRank() {
+    /** Adjusts the delay to the current ranks of this replica and its shard. Redis only ever extends it. */
+    private void updateRank(long nowMs) {
         int newRank = context.rank();
-        if (newRank > rank) {
+        if (newRank > rank || context.has(ClusterFeature.ORDERED_ELECTIONS)) {
             startMs += (long) (newRank - rank) * UNITS_PER_RANK * delayUnitMs();
             rank = newRank;
         }
-        int newShardRank = context.shardRank();
+        int newShardRank = context.shardRank(nowMs);
         startMs += (long) (newShardRank - shardRank) * delayUnitMs();
         shardRank = newShardRank;
+        if (mayStartAtOnce()) {
+            startMs = nowMs;
+        }
     }
 
     private void requestVotes(boolean isManual) {

@@ -58,13 +58,13 @@ public interface ElectionContext {
     }
 
     /** Returns the number of other failed shards that hold their election before this one. */
-    default int shardRank() {
+    default int shardRank(long nowMs) {
         return 0;
     }
 
-    /** Returns true if another replica of the master may stand for election. */
-    default boolean hasCompetitor() {
-        return true;
+    /** Returns true if every other replica of the master, even a failed one, has reported the master as FAIL. */
+    default boolean siblingsSeeMasterFailed() {
+        return false;
     }
 
     /** {@code cluster-manual-failover-timeout} in milliseconds. */

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.cluster.gossip;
 
 import io.clusterjar.engine.port.time.RandomSource;
+import io.clusterjar.engine.profile.ClusterFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,9 @@ final class BusSender {
         packet.tlsPort = settings.announcedTlsPort();
         packet.busPort = settings.announcedBusPort();
         packet.flags = myself.flags() & ~NodeFlag.EXTENSIONS;
+        if (owner.isFailed() && settings.has(ClusterFeature.FAST_ELECTIONS)) {
+            packet.flags |= NodeFlag.MASTER_FAILED;
+        }
         packet.down = !state.ok;
         if (myself.isMaster() && local.isManualFailoverActive()) {
             packet.messageFlags |= BusPacket.PAUSED;

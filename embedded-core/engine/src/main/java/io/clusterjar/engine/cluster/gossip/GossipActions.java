@@ -17,7 +17,8 @@ public interface GossipActions {
     /** Delivers a message from the bus to local subscribers. */
     void deliver(byte[] channel, byte[] message, boolean shard);
 
-    void onVoteRequest(KnownNode candidate, BusPacket request, long nowMs);
+    /** Grants or denies a vote. Returns true if it was denied because the config epoch of the request is stale. */
+    boolean onVoteRequest(KnownNode candidate, BusPacket request, long nowMs);
 
     void onVote(KnownNode voter, long voterEpoch);
 

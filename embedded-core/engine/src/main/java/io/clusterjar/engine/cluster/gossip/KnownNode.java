@@ -151,6 +151,10 @@ public final class KnownNode extends PeerState {
         flags = enabled ? flags | NodeFlag.NOFAILOVER : flags & ~NodeFlag.NOFAILOVER;
     }
 
+    void setMasterFailed(boolean failed) {
+        flags = failed ? flags | NodeFlag.MASTER_FAILED : flags & ~NodeFlag.MASTER_FAILED;
+    }
+
     void addReplica(KnownNode replica) {
         if (!replicas.contains(replica)) {
             replicas.add(replica);
@@ -399,7 +403,7 @@ public final class KnownNode extends PeerState {
         failMs = nowMs;
     }
 
-    long failMs() {
+    public long failMs() {
         return failMs;
     }
 

@@ -332,13 +332,12 @@ public final class Membership {
 
     /** Marks a node as FAIL and broadcasts that. */
     void markFailed(KnownNode node, String reason, long nowMs) {
-        node.markFail(nowMs);
+        packets.markFail(node, nowMs);
         trace.onFailed(node, true);
         trace.log("Marking node " + node.id() + " (" + node.nodename() + ") as failing (" + reason + ").");
         BusPacket packet = sender.newPacket(BusType.FAIL);
         packet.subject = node.id();
         sender.broadcast(packet);
-        state.defer(ClusterTodo.STATE | ClusterTodo.SAVE);
     }
 
     // ---- operations for commands and elections

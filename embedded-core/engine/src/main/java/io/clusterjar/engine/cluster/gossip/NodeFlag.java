@@ -22,6 +22,8 @@ public final class NodeFlag {
     public static final int NOFAILOVER = 512;
     /** Supports ping extensions. */
     public static final int EXTENSIONS = 1024;
+    /** A Valkey 9 replica that has marked its master as FAIL. */
+    public static final int MASTER_FAILED = 8192;
 
     private NodeFlag() {}
 

@@ -116,6 +116,9 @@ final class PacketProcessor {
             state.defer(ClusterTodo.SAVE | ClusterTodo.FSYNC);
         }
         from.offset(packet.offset);
+        if (settings.has(ClusterFeature.FAST_ELECTIONS)) {
+            from.setMasterFailed((packet.flags & NodeFlag.MASTER_FAILED) != 0);
+        }
         if (state.myself().master() == from && (packet.messageFlags & BusPacket.PAUSED) != 0) {
             actions.onPausedMasterOffset(packet.offset);
         }
@@ -289,12 +292,17 @@ final class PacketProcessor {
         }
         SlotSet disputed = new SlotSet(packet.slots);
         disputed.removeAll(from.slots());
+        sendUpdateIfStale(from, disputed, packet.configEpoch);
+    }
+
+    /** Sends an UPDATE about the first owner of a disputed slot whose config epoch is greater than the claimed one. */
+    private void sendUpdateIfStale(KnownNode from, SlotSet disputed, long claimedEpoch) {
         for (int slot = disputed.next(0); slot >= 0; slot = disputed.next(slot + 1)) {
             KnownNode current = state.owner(slot);
             if (current == null || state.isUnclaimed(slot)) {
                 continue;
             }
-            if (current.configEpoch() > packet.configEpoch) {
+            if (current.configEpoch() > claimedEpoch) {
                 if (from.link() != null && !settings.has(InjectedBug.SENDS_NO_UPDATE)) {
                     sender.sendUpdate(from.link(), current);
                 }
@@ -357,7 +365,12 @@ final class PacketProcessor {
             case FAIL -> handleFail(from, state.lookup(packet.subject), nowMs);
             case PUBLISH, PUBLISHSHARD ->
                 actions.deliver(packet.channel, packet.message, packet.type == BusType.PUBLISHSHARD);
-            case AUTH_REQUEST -> actions.onVoteRequest(from, packet, nowMs);
+            case AUTH_REQUEST -> {
+                boolean stale = actions.onVoteRequest(from, packet, nowMs);
+                if (stale && settings.has(ClusterFeature.UPDATE_AFTER_DENIED_VOTE)) {
+                    sendUpdateIfStale(from, packet.slots, packet.configEpoch);
+                }
+            }
             case AUTH_ACK -> {
                 if (from.isVoter()) {
                     actions.onVote(from, packet.currentEpoch);
@@ -376,11 +389,19 @@ final class PacketProcessor {
 
     private void handleFail(KnownNode from, @Nullable KnownNode node, long nowMs) {
         if (node != null && !node.hasFlag(NodeFlag.FAIL | NodeFlag.MYSELF)) {
-            node.markFail(nowMs);
-            state.defer(ClusterTodo.SAVE | ClusterTodo.STATE);
+            markFail(node, nowMs);
             trace.onFailed(node, false);
             trace.log("FAIL message received from " + from.id() + " (" + from.nodename() + ") about " + node.id() + " ("
                     + node.nodename() + ")");
+        }
+    }
+
+    /** Sets the FAIL flag. A Valkey 9 replica of that node schedules its election without waiting for the cron. */
+    void markFail(KnownNode node, long nowMs) {
+        node.markFail(nowMs);
+        state.defer(ClusterTodo.SAVE | ClusterTodo.STATE);
+        if (settings.has(ClusterFeature.FAST_ELECTIONS) && state.myself().master() == node) {
+            state.defer(ClusterTodo.FAILOVER);
         }
     }
 

@@ -33,7 +33,7 @@ class CandidateTest {
 
         @Override
         public int nextInt(int bound) {
-            return JITTER_MS;
+            return JITTER_MS % bound;
         }
 
         @Override
@@ -71,6 +71,66 @@ class CandidateTest {
         candidate.advance(START_MS + 2000);
 
         assertThat(cluster.actions).filteredOn("ask"::equals).hasSize(elections);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # profile, node timeout, rank, shard rank, offset, siblings see the FAIL, delay
+            REDIS_8_8,   3000, 0, 0, 0, true,   623
+            VALKEY_8_1,  3000, 0, 0, 0, true,   623
+            VALKEY_8_1,  3000, 0, 0, 9, true,   623
+            VALKEY_8_1,  3000, 1, 3, 9, true,  3123
+            VALKEY_9_1,  3000, 0, 0, 9, true,     0
+            VALKEY_9_1,  3000, 0, 0, 9, false,  123
+            VALKEY_9_1,  3000, 0, 0, 0, true,   623
+            VALKEY_9_1,  3000, 1, 0, 9, true,   323
+            VALKEY_9_1,  3000, 0, 1, 9, true,   223
+            VALKEY_9_1,  3000, 1, 3, 0, true,  1123
+            VALKEY_9_1, 60000, 1, 3, 9, true,  3123
+            """)
+    void shouldDelayItsElectionByVersionWhenTheMasterFails(
+            ServerProfile profile, long timeoutMs, int rank, int shardRank, long offset, boolean agreed, long delayMs) {
+        cluster.profile = profile;
+        cluster.nodeTimeoutMs = timeoutMs;
+        cluster.rank = rank;
+        cluster.shardRank = shardRank;
+        cluster.offset = offset;
+        cluster.siblingsSeeMasterFailed = agreed;
+        candidate.advance(START_MS);
+
+        assertThat(delayUntilRequestMs()).isEqualTo(delayMs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_8_8, 2623", "VALKEY_8_1, 1623", "VALKEY_9_1, 323"})
+    void shouldShortenItsDelayByVersionWhenItsRankImproves(ServerProfile profile, long delayMs) {
+        cluster.profile = profile;
+        cluster.nodeTimeoutMs = 3000;
+        cluster.rank = 2;
+        candidate.advance(START_MS);
+        cluster.rank = 1;
+
+        assertThat(delayUntilRequestMs()).isEqualTo(delayMs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VALKEY_8_1, 623", "VALKEY_9_1, 0"})
+    void shouldStopWaitingByVersionWhenTheLastSiblingReportsTheFailure(ServerProfile profile, long delayMs) {
+        cluster.profile = profile;
+        candidate.advance(START_MS);
+        cluster.siblingsSeeMasterFailed = true;
+
+        assertThat(delayUntilRequestMs()).isEqualTo(delayMs);
+    }
+
+    private long delayUntilRequestMs() {
+        for (long delayMs = 0; delayMs < 10_000; delayMs++) {
+            candidate.advance(START_MS + delayMs);
+            if (cluster.actions.contains("ask")) {
+                return delayMs;
+            }
+        }
+        throw new AssertionError("No vote request within 10 seconds");
     }
 
     @Test

@@ -15,6 +15,8 @@ final class FakeElectionContext implements ElectionContext, ElectionActions {
     boolean masterOwnsSlots = true;
     int quorum = 2;
     int rank;
+    int shardRank;
+    boolean siblingsSeeMasterFailed;
     long offset = 100;
     long dataAgeMs;
     long currentEpoch = 5;
@@ -65,6 +67,16 @@ final class FakeElectionContext implements ElectionContext, ElectionActions {
     @Override
     public int rank() {
         return rank;
+    }
+
+    @Override
+    public int shardRank(long nowMs) {
+        return shardRank;
+    }
+
+    @Override
+    public boolean siblingsSeeMasterFailed() {
+        return siblingsSeeMasterFailed;
     }
 
     @Override
