@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * The configuration of an emulated predixy 7.0, which gives clients one address for a cluster, a Sentinel deployment or
- * fixed groups. The emulation is experimental: it follows predixy's documentation and has not been compared with the
- * real program.
+ * The configuration of an emulated predixy 1.0.5, which gives clients one address for a cluster, a Sentinel deployment
+ * or fixed groups. Its replies to commands were compared with the real program on healthy cluster and Sentinel pools.
+ * The rest is experimental and was not compared, including failover, replica reads, fixed groups and {@code Authority}.
  *
  * <pre>{@code
  * try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {

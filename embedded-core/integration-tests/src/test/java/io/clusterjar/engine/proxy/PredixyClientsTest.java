@@ -208,14 +208,34 @@ class PredixyClientsTest {
             try (RespClient client = connect(proxy)) {
                 client.call("SET", "k", "v");
                 assertThat(client.call("WATCH", "k")).isEqualTo(OK);
-                assertThat(client.call("FLUSHALL")).isEqualTo("-ERR unknown command 'FLUSHALL'\r\n");
+                assertThat(client.call("FLUSHALL")).isEqualTo("-ERR unknown command 'flushall'\r\n");
                 assertThat(client.call("MULTI")).isEqualTo(OK);
-                assertThat(client.call("HELLO", "3")).isEqualTo("-ERR unknown command 'HELLO'\r\n");
+                assertThat(client.call("HELLO", "3")).isEqualTo("-ERR unknown command 'hello'\r\n");
                 assertThat(client.call("GET")).isEqualTo("-ERR wrong number of arguments for 'get' command\r\n");
                 assertThat(client.call("EXEC")).startsWith("-EXECABORT ");
                 assertThat(client.call("GET", "k")).isEqualTo("$1\r\nv\r\n");
                 assertThat(client.call("a\r\nb")).isEqualTo("-ERR unknown command 'a  b'\r\n");
             }
+        }
+    }
+
+    @Test
+    void shouldKeepNonAsciiLettersWhenACommandIsUnknown() throws IOException {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
+                RespClient client = connect(redis.proxy(Predixy.defaults()))) {
+            assertThat(client.call("L\u00d6SCHEN")).isEqualTo("-ERR unknown command 'l\u00d6schen'\r\n");
+        }
+    }
+
+    @Test
+    void shouldForwardALaterCommandWhenItIsDeclaredAsCustom() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
+                LocalClient client = redis.proxy(Predixy.defaults().and("CustomCommand {\ngetdel {\nMode write\n}\n}"))
+                        .client()) {
+            client.set("k", "v");
+
+            assertThat(client.execute("GETDEL", "k")).isEqualTo("v");
+            assertThat(String.valueOf(client.execute("INFO"))).contains("Version:1.0.5\n");
         }
     }
 

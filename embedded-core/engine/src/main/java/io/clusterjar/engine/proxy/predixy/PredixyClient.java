@@ -97,7 +97,7 @@ final class PredixyClient implements StreamHandler {
     private void onRequest(Args args) {
         PredixyCommand command = dispatcher.config.commands.find(args);
         if (command == null || parser.wasInline() && !INLINE_COMMANDS.contains(command.kind())) {
-            reject("unknown command '" + args.text(0) + "'");
+            reject("unknown command '" + lowerCaseName(args) + "'");
         } else if (args.count() < command.minArgs()
                 || args.count() > command.maxArgs()
                 || command.keys() == KeyLayout.PAIRS && args.count() % 2 == 0) {
@@ -114,6 +114,15 @@ final class PredixyClient implements StreamHandler {
                     step > 0 && args.count() > 1 + step && dispatcher.pool.isSharded() && !session.isInTransaction();
             dispatch(isSplit ? split(command, args, step) : unsplit(command, args));
         }
+    }
+
+    /** Converts only ASCII letters, so that a UTF-8 name stays valid. */
+    private static String lowerCaseName(Args args) {
+        byte[] name = new byte[args.length(0)];
+        for (int i = 0; i < name.length; i++) {
+            name[i] = (byte) Bytes.lower(args.buffer()[args.offset(0) + i]);
+        }
+        return Bytes.text(name);
     }
 
     /**

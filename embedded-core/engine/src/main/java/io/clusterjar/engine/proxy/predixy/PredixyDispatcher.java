@@ -132,6 +132,7 @@ final class PredixyDispatcher {
         }
         if (connection != null
                 && pool.isCluster()
+                && !(connection.isPrivate && request.client.session.isSubscribed()) // a subscriber keeps its server
                 && buffer[offset] == '-'
                 && followRedirect(request, buffer, offset, length)) {
             return;
@@ -159,9 +160,6 @@ final class PredixyDispatcher {
         boolean moved = Bytes.startsWith(buffer, offset, length, "-MOVED ");
         if (!moved && !Bytes.startsWith(buffer, offset, length, "-ASK ") || ++request.redirects > MAX_REDIRECTS) {
             return false;
-        }
-        if (request.command.isPrivate() && request.client.session.isSubscribed()) {
-            return false; // switching servers would drop the client's subscriptions
         }
         String[] tokens = Bytes.text(buffer, offset, length - 2).split(" ");
         PoolServer server = tokens.length < 3 ? null : serverAt(tokens[2]);

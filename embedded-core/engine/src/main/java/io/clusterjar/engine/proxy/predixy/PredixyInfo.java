@@ -9,7 +9,7 @@ import java.util.Locale;
 
 /** Builds the proxy's {@code INFO} reply. */
 final class PredixyInfo {
-    private static final String VERSION = "7.0.1";
+    private static final String VERSION = "1.0.5";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 

@@ -139,7 +139,8 @@ final class PredixyLocalCommands {
     // ---- SCAN visits the groups in turn; the cursor's low bits hold the group index
 
     private void scan(ProxyRequest request, String key) {
-        long cursor = key.matches("\\d{1,19}") ? Long.parseUnsignedLong(key) : 0;
+        boolean isNumber = key.matches("\\d{1,19}");
+        long cursor = isNumber ? Long.parseUnsignedLong(key) : 0;
         int requested = (int) cursor & GROUP_MASK;
         if (requested >= pool.groups.size()) {
             dispatcher.replyLocally(request, "-ERR invalid cursor");
@@ -156,7 +157,7 @@ final class PredixyLocalCommands {
         }
         // Groups without a master are skipped. The next group starts at cursor 0.
         String serverCursor = index == requested ? Long.toUnsignedString(cursor >>> ServerPool.GROUP_BITS) : "0";
-        ProxyRequest next = request.withKey(serverCursor);
+        ProxyRequest next = request.withKey(isNumber ? serverCursor : key); // the server rejects a malformed cursor
         next.scannedGroup = index;
         dispatcher.send(next, server.sharedConnection(request.client.session.database));
     }
