@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -87,12 +88,7 @@ public final class Await {
     public MasterAwait masterOf(String key) {
         Objects.requireNonNull(key, "key");
         topology.requireKeyIdentifiesMaster(key);
-        return new MasterAwait("master of key \"" + key + "\"", new Supplier<>() {
-            @Override
-            public @Nullable Server get() {
-                return topology.masterOrNull(key);
-            }
-        });
+        return new MasterAwait("master of key \"" + key + "\"", () -> topology.masterOrNull(key));
     }
 
     /**
@@ -156,12 +152,7 @@ public final class Await {
      * masters as well. To ensure that a write survives a failover, call this before stopping the master.
      */
     public void replicated() {
-        waiter.waitFor("the replicas to catch up", new BooleanSupplier() {
-            @Override
-            public boolean getAsBoolean() {
-                return topology.runningAndReplicated();
-            }
-        });
+        waiter.waitFor("the replicas to catch up", topology::runningAndReplicated);
     }
 
     /**
@@ -291,30 +282,27 @@ public final class Await {
                 hasReplicas = hasReplicas || !node.managedNode().startRole().isMaster() || !node.isMaster();
             }
             String hint = hasReplicas ? "" : ". There is no replica to promote; configure replicas = 1";
-            return awaitMaster("the " + subject + " to change from " + old.name() + hint, old.server(), false);
+            return awaitMaster("the " + subject + " to change from " + old.name() + hint, node -> node != old.server());
         }
 
         /** Waits until {@code node} is the master, and returns it. */
         public ClusterNode is(ClusterNode node) {
             ClusterNode.requireIn(deployment, "node", node);
-            return awaitMaster("the " + subject + " to be " + node.name(), node.server(), true);
+            return awaitMaster("the " + subject + " to be " + node.name(), found -> found == node.server());
         }
 
         /** Waits until any running node is the master, and returns that node. */
         public ClusterNode isKnown() {
-            return awaitMaster("a running " + subject, null, false);
+            return awaitMaster("a running " + subject, any -> true);
         }
 
-        /** Waits for a running master that is {@code other} if {@code same} is true, and any other node if not. */
-        private ClusterNode awaitMaster(String description, @Nullable Server other, boolean same) {
+        /** Waits for a running master that is {@code expected}. */
+        private ClusterNode awaitMaster(String description, Predicate<Server> expected) {
             AtomicReference<@Nullable Server> found = new AtomicReference<>();
-            waiter.waitFor(description, new BooleanSupplier() {
-                @Override
-                public boolean getAsBoolean() {
-                    Server node = master.get();
-                    found.set(node);
-                    return node != null && (node == other) == same;
-                }
+            waiter.waitFor(description, () -> {
+                Server node = master.get();
+                found.set(node);
+                return node != null && expected.test(node);
             });
             return deployment.nodeHandle(Objects.requireNonNull(found.get()));
         }

@@ -628,12 +628,11 @@ final class EventLoop implements NetworkLoop {
         }
     }
 
-    /** Cancels the timers of {@code host}, or all timers if it is null. */
-    void cancelTimers(@Nullable NodeHost host) {
+    void cancelTimers(NodeHost host) {
         timers.removeIf(new Predicate<>() {
             @Override
             public boolean test(ScheduledTask timer) {
-                return host == null || timer.host == host;
+                return timer.host == host;
             }
         });
     }
@@ -658,6 +657,6 @@ final class EventLoop implements NetworkLoop {
         }
         ready.clear();
         dirty.clear();
-        cancelTimers(null);
+        timers.removeIf(any -> true);
     }
 }

@@ -2,7 +2,6 @@ package io.clusterjar.runtime;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +27,7 @@ final class RealTimeWaits {
     boolean await(BooleanSupplier condition, Duration timeout, Duration fastForward) {
         long endNs = endNs(timeout);
         return fastForward.isZero()
-                ? notifier.await(new Inspection(condition), endNs)
+                ? notifier.await(() -> runtime.inspect(condition::getAsBoolean), endNs)
                 : fastForward(fastForward, condition, endNs);
     }
 
@@ -87,24 +86,5 @@ final class RealTimeWaits {
 
     private static boolean hasPassed(long endNs) {
         return System.nanoTime() - endNs > 0;
-    }
-
-    /** Evaluates a condition while all nodes are suspended. */
-    private final class Inspection implements BooleanSupplier, Supplier<Boolean> {
-        private final BooleanSupplier condition;
-
-        Inspection(BooleanSupplier condition) {
-            this.condition = condition;
-        }
-
-        @Override
-        public boolean getAsBoolean() {
-            return runtime.inspect(this);
-        }
-
-        @Override
-        public Boolean get() {
-            return condition.getAsBoolean();
-        }
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The behaviour that differs between cluster, Sentinel and standalone deployments. Conditions are evaluated at a
- * safepoint. Those on the start path use loops, because a new JVM takes about a millisecond to link each lambda.
+ * safepoint.
  */
 public abstract sealed class DeploymentTopology permits ClusterTopology, SentinelTopology, StandaloneTopology {
     final Deployment deployment;

@@ -1,16 +1,14 @@
 package io.clusterjar.internal.launch;
 
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The first start of a deployment's nodes. They start together once all have loaded their data, so that a slow one is
  * not marked as failed. Each step runs at a safepoint.
  */
-final class JointStart implements Supplier<Boolean> {
+final class JointStart {
     private final Launcher launcher;
     private final @Nullable DeploymentFiles files;
-    private boolean launched;
 
     private JointStart(Launcher launcher, @Nullable DeploymentFiles files) {
         this.launcher = launcher;
@@ -19,19 +17,19 @@ final class JointStart implements Supplier<Boolean> {
 
     /** Launches the nodes, and returns when they have started. */
     static void run(Launcher launcher, @Nullable DeploymentFiles files) {
-        JointStart step = new JointStart(launcher, files);
-        while (!launcher.runtime().callAtSafepoint(step)) {
+        JointStart start = new JointStart(launcher, files);
+        boolean started = launcher.runtime().callAtSafepoint(() -> {
+            launcher.launchAll();
+            return start.startIfAllLoaded();
+        });
+        while (!started) {
             launcher.delayedStarts().sleepWhileDelayed(launcher.nodes());
+            started = launcher.runtime().callAtSafepoint(start::startIfAllLoaded);
         }
     }
 
-    /** Runs one step. Returns true once the nodes have started. */
-    @Override
-    public Boolean get() {
-        if (!launched) {
-            launched = true;
-            launcher.launchAll();
-        }
+    /** Continues loading. Returns true once the nodes have started. */
+    private boolean startIfAllLoaded() {
         if (!launcher.delayedStarts().load(launcher.nodes())) {
             return false;
         }

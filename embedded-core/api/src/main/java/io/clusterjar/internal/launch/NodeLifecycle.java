@@ -203,7 +203,7 @@ public final class NodeLifecycle {
 
     /** Kills a node like SIGKILL. */
     public void crash(ManagedNode managedNode) {
-        terminate(managedNode, /* powerLoss= */ false, EventKind.CRASHED);
+        terminate(managedNode, NodeHost::kill, EventKind.CRASHED);
     }
 
     /** Ends a node's process after {@code SHUTDOWN}. */
@@ -212,25 +212,18 @@ public final class NodeLifecycle {
             if (!managedNode.isDown()) {
                 managedNode.instance().finishShutdown();
             }
-            terminate(managedNode, /* powerLoss= */ false, EventKind.STOPPED);
+            terminate(managedNode, NodeHost::kill, EventKind.STOPPED);
         });
     }
 
-    private void terminate(ManagedNode managedNode, boolean powerLoss, EventKind kind) {
-        runtime.atSafepoint(new Runnable() {
-            @Override
-            public void run() {
-                if (!managedNode.isDown()) {
-                    NodeHost host = managedNode.host();
-                    managedNode.onStopped();
-                    if (powerLoss) {
-                        host.losePower();
-                    } else {
-                        host.kill();
-                    }
-                    saveDownState(managedNode);
-                    recordEvent(managedNode, kind, "");
-                }
+    private void terminate(ManagedNode managedNode, Consumer<NodeHost> stopHost, EventKind kind) {
+        runtime.atSafepoint(() -> {
+            if (!managedNode.isDown()) {
+                NodeHost host = managedNode.host();
+                managedNode.onStopped();
+                stopHost.accept(host);
+                saveDownState(managedNode);
+                recordEvent(managedNode, kind, "");
             }
         });
     }
@@ -247,7 +240,7 @@ public final class NodeLifecycle {
         }
         runtime.atSafepoint(() -> {
             if (!managedNode.isDown()) {
-                terminate(managedNode, /* powerLoss= */ true, EventKind.CRASHED);
+                terminate(managedNode, NodeHost::losePower, EventKind.CRASHED);
                 managedNode.disk().losePower();
                 launcher.requests().recordingSwitch().onPowerLoss(managedNode);
             }

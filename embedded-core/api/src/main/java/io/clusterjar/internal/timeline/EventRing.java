@@ -36,6 +36,11 @@ final class EventRing {
         }
     }
 
+    /** Creates a ring that discards the evicted events. */
+    EventRing(int limit) {
+        this(limit, null);
+    }
+
     /** Creates a ring for {@code limit} events, a multiple of {@link #CHUNK_SIZE}. */
     EventRing(int limit, @Nullable Consumer<RecordedEvent> onEvict) {
         this.maxChunks = limit / CHUNK_SIZE;

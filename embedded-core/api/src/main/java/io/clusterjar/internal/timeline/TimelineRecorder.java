@@ -53,8 +53,8 @@ public final class TimelineRecorder {
             retainState(event);
         }
     });
-    private final EventRing messages = new EventRing(MAX_MESSAGES, null);
-    private final EventRing operations = new EventRing(MAX_OPERATIONS, null);
+    private final EventRing messages = new EventRing(MAX_MESSAGES);
+    private final EventRing operations = new EventRing(MAX_OPERATIONS);
     private final ArrayDeque<RecordedEvent> lines = new ArrayDeque<>();
     private final Map<StateKey, RecordedEvent> retainedStates = new LinkedHashMap<>();
     private final Map<Long, FaultCounter> faults = new LinkedHashMap<>();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LazySubsystemsTest {
     private static final String ENGINE = "io.clusterjar.engine.";
 
-    /** Linking a lambda costs about as much as loading three classes, and cannot be done ahead on another thread. */
+    /** See "Lambdas on the start path" in CONTRIBUTING.md. */
     private static final int MAX_ENGINE_LAMBDAS = 12;
 
     /** The classes that only their first use may load. */

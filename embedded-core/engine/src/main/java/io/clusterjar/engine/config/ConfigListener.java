@@ -1,9 +1,6 @@
 package io.clusterjar.engine.config;
 
-/**
- * Receives changes of the parameters for which it was registered. Components that every node has implement this
- * interface themselves, because linking a lambda slows the first start in a JVM.
- */
+/** Receives changes of the parameters for which it was registered. */
 @FunctionalInterface
 public interface ConfigListener {
     /**

@@ -30,6 +30,7 @@ public final class ClientListeners implements ConfigListener {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL_IPV4 = "0.0.0.0";
     private static final String ALL_IPV6 = "::";
+    private static final String LISTEN_ERROR = "Unable to listen on this port. Check server logs.";
 
     private final ServerConfig config;
     private final ListenerGroup plain;
@@ -120,12 +121,11 @@ public final class ClientListeners implements ConfigListener {
 
     @Override
     public void onConfigChanged(ConfigKey key) {
-        if (key == ConfigKey.BIND) {
-            onRebound(rebindAll(), "Failed to bind to specified addresses.");
-        } else {
-            onRebound(
-                    (key == ConfigKey.PORT ? plain : tls).rebind(),
-                    "Unable to listen on this port. Check server logs.");
+        switch (key) {
+            case PORT -> onRebound(plain.rebind(), LISTEN_ERROR);
+            case TLS_PORT -> onRebound(tls.rebind(), LISTEN_ERROR);
+            case BIND -> onRebound(rebindAll(), "Failed to bind to specified addresses.");
+            default -> throw new IllegalArgumentException("key=" + key + " must be PORT, TLS_PORT or BIND");
         }
     }
 

@@ -2,12 +2,9 @@ package io.clusterjar.lua.value;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A library function that is created on its first call. Linking a lambda takes about half a millisecond; the libraries
- * have more than a hundred, and a script uses few.
- */
+/** A library function that is created on its first call. The libraries have over a hundred, and a script uses few. */
 public final class LazyFunction implements JavaFunction {
-    /** Creates the functions of a library. Implemented by a class, because a lambda would need linking too. */
+    /** Creates the functions of a library. */
     public interface Library {
         JavaFunction function(String name);
     }

@@ -5,21 +5,20 @@ import io.clusterjar.simulation.plan.Selector;
 import java.time.Duration;
 
 /**
- * The valid values of a parameter, or of each element of a list. It uses no lambdas, because a new JVM takes about a
- * millisecond to link each.
+ * The valid values of a parameter, or of each element of a list.
  *
  * @param text completes the sentence "The value must be"; empty if every value is valid
- * @param min the least number, duration in nanoseconds, or length of a text
+ * @param min the least number that {@link Rule#BOUNDS} accepts
  */
 record Range(String text, Rule rule, double min, double max) {
     private static final double NONE = Double.POSITIVE_INFINITY;
 
     static final Range ANY = new Range("", Rule.ANY);
-    static final Range NOT_NEGATIVE = new Range("0s or more", Rule.BOUNDS, 0, NONE);
-    static final Range POSITIVE = new Range("positive", Rule.BOUNDS, 1, NONE);
-    static final Range AT_LEAST_1_MS = new Range("at least 1ms", Rule.BOUNDS, 1e6, NONE);
+    static final Range NOT_NEGATIVE = new Range("0s or more", Rule.NOT_NEGATIVE);
+    static final Range POSITIVE = new Range("positive", Rule.POSITIVE);
+    static final Range AT_LEAST_1_MS = new Range("at least 1ms", Rule.AT_LEAST_1_MS);
     static final Range FRACTION = between(0, 1);
-    static final Range NOT_EMPTY = new Range("at least one character", Rule.BOUNDS, 1, NONE);
+    static final Range NOT_EMPTY = new Range("at least one character", Rule.NOT_EMPTY);
     static final Range NOT_BLANK = new Range("more than white space", Rule.NOT_BLANK);
     static final Range ERROR =
             new Range("one line that starts with an upper-case code, such as \"ERR no such thing\"", Rule.ERROR);
@@ -36,6 +35,10 @@ record Range(String text, Rule rule, double min, double max) {
     enum Rule {
         ANY,
         BOUNDS,
+        NOT_NEGATIVE,
+        POSITIVE,
+        AT_LEAST_1_MS,
+        NOT_EMPTY,
         NOT_BLANK,
         ERROR,
         NOT_REST,
@@ -65,7 +68,11 @@ record Range(String text, Rule rule, double min, double max) {
     boolean contains(Object value) {
         return switch (rule) {
             case ANY -> true;
-            case BOUNDS -> size(value) >= min && size(value) <= max;
+            case BOUNDS -> isInBounds(((Number) value).doubleValue());
+            case NOT_NEGATIVE -> !((Duration) value).isNegative();
+            case POSITIVE -> ((Duration) value).toNanos() > 0;
+            case AT_LEAST_1_MS -> ((Duration) value).toMillis() >= 1;
+            case NOT_EMPTY -> !value.toString().isEmpty();
             case NOT_BLANK -> !value.toString().isBlank();
             case ERROR ->
                 RequestParameters.standardError(value.toString()).isPresent()
@@ -86,13 +93,8 @@ record Range(String text, Rule rule, double min, double max) {
         };
     }
 
-    private static double size(Object value) {
-        if (value instanceof Duration duration) {
-            return (double) duration.toNanos();
-        }
-        return value instanceof Number number
-                ? number.doubleValue()
-                : value.toString().length();
+    private boolean isInBounds(double number) {
+        return number >= min && number <= max;
     }
 
     private static boolean isNodes(Selector selector) {

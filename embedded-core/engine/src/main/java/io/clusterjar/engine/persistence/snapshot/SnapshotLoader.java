@@ -165,15 +165,14 @@ public final class SnapshotLoader {
             throw new IllegalStateException("an RDB is already being loaded");
         }
         rdb = newRdb;
-        nestedCalls.runWhenIdle(
-                new Runnable() { // a lambda with these captures is slow to link in a new JVM
-                    @Override
-                    public void run() {
-                        if (rdb == newRdb) { // otherwise it was cancelled meanwhile
-                            startNow(newRdb, newMode, rules, onLoaded);
-                        }
-                    }
-                });
+        nestedCalls.runWhenIdle(new Runnable() {
+            @Override
+            public void run() {
+                if (rdb == newRdb) { // otherwise it was cancelled meanwhile
+                    startNow(newRdb, newMode, rules, onLoaded);
+                }
+            }
+        });
     }
 
     private void startNow(ByteSource newRdb, Mode newMode, RdbCompatibility rules, Callback onLoaded) {
