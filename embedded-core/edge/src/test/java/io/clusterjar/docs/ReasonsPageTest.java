@@ -119,15 +119,14 @@ class ReasonsPageTest {
         return texts.stream().filter(text -> text.contains(" ")).distinct().toList();
     }
 
-    /** Returns the code in the first column of the tables. */
+    /** Returns the code in the first column of the tables, and in the items of the lists. */
     private static List<String> documented() throws IOException {
         String page = Files.readString(Repository.ROOT.resolve("docs/guides/edge-deployment.md"));
         return page.substring(page.indexOf("## Reasons and remedies"), page.indexOf("## What was tested"))
                 .lines()
-                .filter(line -> line.startsWith("| `"))
-                .flatMap(row -> Pattern.compile("`([^`]+)`")
-                        .matcher(row.split("\\|", 3)[1])
-                        .results())
+                .filter(line -> line.startsWith("| `") || line.startsWith("- `"))
+                .map(line -> line.startsWith("|") ? line.split("\\|", 3)[1] : line)
+                .flatMap(cell -> Pattern.compile("`([^`]+)`").matcher(cell).results())
                 .map(code -> code.group(1).replace("\u2026", VARIABLE))
                 .toList();
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the replies and exceptions that start a row of the troubleshooting page occur in the main sources. */
@@ -27,6 +28,25 @@ class TroubleshootingPageTest {
 
         for (Path file : Repository.coreSources()) {
             missing.removeIf(Files.readString(file)::contains);
+        }
+
+        assertThat(missing).as("quoted fragments that occur in no main source").isEmpty();
+    }
+
+    @Test
+    void shouldQuoteOnlyMessagesThatExistWhenTheSectionIsAboutTheAgent() throws IOException {
+        String page = Files.readString(PAGE);
+        String section = page.substring(page.indexOf("## The agent"), page.indexOf("## Edge"));
+        List<String> missing = new ArrayList<>();
+        QUOTED.matcher(section).results().forEach(quote -> missing.add(quote.group(1)));
+        assertThat(missing).hasSizeGreaterThan(10);
+
+        for (String module : List.of("agent", "api")) {
+            try (Stream<Path> files = Files.walk(Repository.sourceRoot(module))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    missing.removeIf(Files.readString(file)::contains);
+                }
+            }
         }
 
         assertThat(missing).as("quoted fragments that occur in no main source").isEmpty();
