@@ -11,18 +11,30 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A TCP proxy that records all packets on a node's cluster bus port. The node announces the proxy's port as its bus
- * port.
+ * port. The proxy can delay the packets to the node.
  */
 final class BusTap implements AutoCloseable {
     private final ServerSocket listener;
     private final List<byte[]> packets = new CopyOnWriteArrayList<>();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final long latencyMs;
+    private final ScheduledExecutorService delayed = Executors.newSingleThreadScheduledExecutor();
     private volatile int target;
 
     BusTap() throws IOException {
+        this(0);
+    }
+
+    BusTap(long latencyMs) throws IOException {
+        this.latencyMs = latencyMs;
         listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
     }
@@ -54,8 +66,8 @@ final class BusTap implements AutoCloseable {
                 try {
                     Socket outbound = new Socket(InetAddress.getLoopbackAddress(), target);
                     sockets.add(outbound);
-                    start(() -> relay(inbound, outbound));
-                    start(() -> relay(outbound, inbound));
+                    start(() -> relay(inbound, outbound, latencyMs));
+                    start(() -> relay(outbound, inbound, 0));
                 } catch (IOException e) {
                     inbound.close(); // The node is down.
                 }
@@ -67,7 +79,7 @@ final class BusTap implements AutoCloseable {
         }
     }
 
-    private void relay(Socket from, Socket to) {
+    private void relay(Socket from, Socket to, long delayMs) {
         try (from;
                 to) {
             DataInputStream in = new DataInputStream(from.getInputStream());
@@ -80,17 +92,30 @@ final class BusTap implements AutoCloseable {
                 System.arraycopy(head, 0, packet, 0, head.length);
                 in.readFully(packet, head.length, length - head.length);
                 packets.add(packet);
-                out.write(packet);
+                if (delayMs == 0) {
+                    out.write(packet);
+                } else {
+                    Future<?> unused = delayed.schedule(() -> writeIfOpen(out, packet), delayMs, TimeUnit.MILLISECONDS);
+                }
             }
-        } catch (EOFException | SocketException ended) {
+        } catch (EOFException | SocketException | RejectedExecutionException ended) {
             return;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    private static void writeIfOpen(OutputStream out, byte[] packet) {
+        try {
+            out.write(packet);
+        } catch (IOException closed) {
+            return; // A packet in flight is lost with its link.
+        }
+    }
+
     @Override
     public void close() throws IOException {
+        delayed.shutdownNow();
         listener.close();
         for (Socket socket : sockets) {
             socket.close();

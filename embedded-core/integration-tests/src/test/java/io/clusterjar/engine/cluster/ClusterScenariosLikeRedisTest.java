@@ -65,7 +65,17 @@ class ClusterScenariosLikeRedisTest {
             String name = "seed " + seed;
             tests.addAll(compare(
                     name,
+                    SERVERS,
                     server -> Scenario.record(name, server, driver -> new ScenarioGenerator(driver, seed, STEPS))));
+        }
+        return tests;
+    }
+
+    @TestFactory
+    List<DynamicTest> shouldElectAsTheRealServerWhenTheNodeTimeoutIsShort() {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (ElectionScenario scenario : ElectionScenario.values()) {
+            tests.addAll(compare(scenario.name(), scenario.servers(), scenario::record));
         }
         return tests;
     }
@@ -75,15 +85,15 @@ class ClusterScenariosLikeRedisTest {
     List<DynamicTest> shouldSettleAsTheRealServerWhenVersionsDiffer() {
         List<DynamicTest> tests = new ArrayList<>();
         for (VersionScenario scenario : VersionScenario.values()) {
-            tests.addAll(compare(scenario.name(), scenario::record));
+            tests.addAll(compare(scenario.name(), SERVERS, scenario::record));
         }
         return tests;
     }
 
     /** Starts the comparison with each server in the background, and returns tests that wait for the results. */
-    private List<DynamicTest> compare(String name, Function<RealServer, Scenario> recorder) {
+    private List<DynamicTest> compare(String name, List<RealServer> servers, Function<RealServer, Scenario> recorder) {
         List<DynamicTest> tests = new ArrayList<>();
-        for (RealServer server : SERVERS) {
+        for (RealServer server : servers) {
             Future<List<String>> result = executor.submit(
                     () -> server.binary().isPresent() ? differingRuns(recorder.apply(server)) : List.of());
             tests.add(DynamicTest.dynamicTest(name + " on " + server, () -> {

@@ -37,6 +37,18 @@ class ClusterVersionsTest {
     }
 
     @ParameterizedTest
+    @EnumSource
+    void shouldElectByVersionWhenTheNodeTimeoutIsShort(ElectionScenario scenario) {
+        for (RealServer server : scenario.servers()) {
+            List<Scenario.Step> steps = scenario.record(server).steps();
+
+            assertThat(steps.get(steps.size() - 1).lines())
+                    .as(server.toString())
+                    .contains(scenario.outcome(server));
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"VALKEY_8_1", "VALKEY_9_1"})
     void shouldRejoinWhenANodeIsResetBeforeItsFirstPingAndIdleTimeIsSkipped(ServerVersion version) {
         try (EmbeddedCluster cluster =

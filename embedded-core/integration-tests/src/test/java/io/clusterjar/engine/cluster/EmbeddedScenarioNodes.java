@@ -73,6 +73,11 @@ final class EmbeddedScenarioNodes implements ScenarioNodes {
     }
 
     @Override
+    public void delayBus(int node, long latencyMs) {
+        cluster.nodes.get(node).delayBus(latencyMs);
+    }
+
+    @Override
     public void kill(int node) {
         clients.remove(node);
         cluster.nodes.get(node).crash();

@@ -39,6 +39,7 @@ final class RealScenarioNodes implements ScenarioNodes {
     private final List<RealRedis> servers = new ArrayList<>();
     private final Map<Integer, RespClient> clients = new HashMap<>();
     private final List<Socket> sockets = new ArrayList<>();
+    private final List<BusTap> taps = new ArrayList<>();
 
     RealScenarioNodes(RealServer server) {
         try {
@@ -150,6 +151,22 @@ final class RealScenarioNodes implements ScenarioNodes {
         }
     }
 
+    /** Announces the port of a delaying proxy, to which the peers reconnect after the node's next ping. */
+    @Override
+    public void delayBus(int node, long latencyMs) {
+        try {
+            BusTap tap = new BusTap(latencyMs);
+            taps.add(tap);
+            tap.forwardTo(busPort(node));
+            RespValue reply = call(node, "CONFIG SET cluster-announce-bus-port " + tap.port());
+            if (reply instanceof RespValue.ErrorReply) {
+                throw new IllegalStateException("Node " + node + " did not announce its proxy: " + reply);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Override
     public void kill(int node) {
         RespClient client = clients.remove(node);
@@ -189,6 +206,7 @@ final class RealScenarioNodes implements ScenarioNodes {
         List<AutoCloseable> resources = new ArrayList<>(clients.values());
         resources.addAll(sockets);
         resources.addAll(servers);
+        resources.addAll(taps);
         resources.add(reservation);
         IllegalStateException failure = new IllegalStateException("The real servers did not close cleanly");
         for (AutoCloseable resource : resources) {

@@ -20,6 +20,8 @@ import java.util.regex.Pattern;
  * kill 3                   saves the keys and kills the node
  * start 3                  restarts it; "start-without-keys" loses the RDB, and "start-empty" also nodes.conf
  * reset-hard 3             gives the node a new ID; former IDs are named @old0, @old1 and so on
+ * delay 3 150              delays the bus packets to node 3 by that many milliseconds
+ * node-timeout 1000        sets cluster-node-timeout on all running nodes
  * elapse 2000              lets that many milliseconds pass
  * </pre>
  *
@@ -106,6 +108,8 @@ final class ScenarioDriver {
                 nodes.call(number, "CLUSTER RESET HARD");
                 renew(number);
             }
+            case "delay" -> nodes.delayBus(number, Long.parseLong(rest));
+            case "node-timeout" -> running.forEach(node -> call(node, "CONFIG SET cluster-node-timeout " + number));
             case "elapse" -> nodes.elapse(number);
             default -> throw new IllegalArgumentException("Unknown action " + verb);
         }

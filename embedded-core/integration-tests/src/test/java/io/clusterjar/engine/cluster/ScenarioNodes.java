@@ -41,6 +41,9 @@ interface ScenarioNodes extends AutoCloseable {
 
     Client connect(int node);
 
+    /** Adds latency to the bus packets that a node receives from now on. */
+    void delayBus(int node, long latencyMs);
+
     void kill(int node);
 
     /** Starts a killed node after deleting the named files. */

@@ -206,6 +206,31 @@ class ValkeyClusterTest {
         }
     }
 
+    /** The expected replies are those of Valkey 9.1.0. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | SELECT 2            | *2 +OK :2
+            0 | SELECT 2, SELECT 99 | *3 +OK -ERR DB index is out of range :2
+            0 | SELECT 2, SELECT x  | *3 +OK -ERR value is not an integer or out of range :2
+            2 | SELECT 99           | *2 -ERR DB index is out of range :2
+            2 | SELECT 0            | -ASK 3300 10.0.0.2:7000
+            0 | SELECT 02           | -ASK 3300 10.0.0.2:7000
+            """)
+    void shouldRouteATransactionByItsQueuedSelectWhenASlotIsMigrating(int database, String selects, String reply) {
+        try (VirtualTimeNodes cluster = valkey9("cluster-databases=4")) {
+            Client client = cluster.nodes.get(0).client();
+            client.call("SELECT 2");
+            client.call("SET b 1");
+            client.call("SELECT " + database);
+            client.call("CLUSTER SETSLOT 3300 MIGRATING " + cluster.nodes.get(1).id());
+            client.call("MULTI");
+            List.of(selects.split(", ", -1)).forEach(client::call);
+
+            assertThat(client.call("INCR b")).isEqualTo("+QUEUED\r\n");
+            assertThat(client.call("EXEC").replace("\r\n", " ").strip()).isEqualTo(reply);
+        }
+    }
+
     @Test
     void shouldBecomeAnEmptyMasterWhenAReplicaReplicatesNoOne() {
         try (VirtualTimeNodes cluster = valkey9()) {

@@ -67,6 +67,10 @@ enum VersionScenario {
             Set.of(VALKEY_9_1),
             "MIGRATING @0: ERR Target node is myself\n1 CLUSTER SETSLOT 1 IMPORTING @1: ERR Target node is myself\n",
             "0 CLUSTER SETSLOT 1 MIGRATING @0; 1 CLUSTER SETSLOT 1 IMPORTING @1"),
+    TRANSACTION_IS_REDIRECTED_AT_EXEC(
+            Set.of(VALKEY_9_1),
+            "client 0 received [+OK +QUEUED -ASK 3300 %1]\n",
+            "1 CLUSTER SETSLOT 3300 IMPORTING @0; 0 CLUSTER SETSLOT 3300 MIGRATING @1; block 0 MULTI, GET b, EXEC"),
     REPLICA_OF_IDLE_MASTER_IS_ONLINE(
             Set.of(VALKEY_9_1),
             "[@5 online, @6 online]",

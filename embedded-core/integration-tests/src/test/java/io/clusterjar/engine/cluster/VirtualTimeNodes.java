@@ -6,6 +6,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.port.net.StreamHandler;
+import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
@@ -18,6 +19,9 @@ import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.runtime.VirtualTimeRuntime;
 import io.clusterjar.runtime.disk.MemoryDisk;
 import io.clusterjar.runtime.simthread.VirtualClient;
+import io.clusterjar.runtime.virtualnet.Endpoints;
+import io.clusterjar.runtime.virtualnet.LinkRules;
+import io.clusterjar.runtime.virtualnet.Links;
 import io.clusterjar.testing.RespText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -126,6 +130,14 @@ final class VirtualTimeNodes implements AutoCloseable {
 
         void crash() {
             launcher.lifecycle().crash(managedNode);
+        }
+
+        /** Adds latency to the bus packets that this node receives. */
+        void delayBus(long latencyMs) {
+            Links inbound = Links.between(Endpoints.all(), Endpoints.of(managedNode.name()))
+                    .oneWay()
+                    .on(StreamPlane.BUS);
+            runtime.network().apply(inbound, LinkRules.latency(Duration.ofMillis(latencyMs), Duration.ZERO));
         }
 
         void restart() {
