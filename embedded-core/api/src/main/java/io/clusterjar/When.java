@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Faults at {@link Moment#BEFORE_COMMAND}, including errors, precede the node's own checks, so they also apply on a
  * node that does not own the key. Faults at later moments apply only to executed commands, not to rejected or
- * redirected ones.
+ * redirected ones. The exception is a command or subcommand that the node does not know, if the pattern names it and a
+ * client sends it directly.
  *
  * <p><b>Transactions.</b> Faults at {@link Moment#BEFORE_COMMAND}, including delays and errors, apply when the command
  * is queued; an error makes {@code EXEC} fail. Stubbed replies and later moments apply when {@code EXEC} runs the

@@ -226,6 +226,9 @@ public final class Dispatcher {
                             ? CallerChecks.NOAUTH
                             : Rejection.unknown(args, container, env.config().profile()));
             capture.onUnsupported(args);
+            if (interceptor != null) {
+                interceptor.afterUnknown(client, args, container);
+            }
         } else {
             if (client.lastCommand != command) {
                 client.lastCommand = command;

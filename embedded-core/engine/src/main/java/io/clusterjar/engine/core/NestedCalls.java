@@ -83,6 +83,12 @@ public final class NestedCalls implements Continuation {
         dispatcher.call(caller, command, args);
     }
 
+    /** Returns true if a request fault has written the reply to an unknown command to the caller's writer. */
+    public boolean interceptUnknown(Caller caller, Args args) {
+        RequestInterceptor interceptor = dispatcher.interceptor();
+        return interceptor != null && interceptor.interceptNested(caller, null, args);
+    }
+
     /** Returns true if there is enough memory to propagate further writes of this unit. */
     public boolean canPropagateMore() {
         return dataset.propagation().canBufferMore(env.memory());

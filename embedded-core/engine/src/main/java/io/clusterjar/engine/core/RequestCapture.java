@@ -131,7 +131,7 @@ final class RequestCapture {
     }
 
     /** Called when a fault has written the reply to a command of a transaction or script. */
-    void onStubbed(Caller caller, Command command, Args args, int replyStart) {
+    void onStubbed(Caller caller, @Nullable Command command, Args args, int replyStart) {
         if (journal != null) {
             journal.addNested(caller, command, args, replyStart);
         }

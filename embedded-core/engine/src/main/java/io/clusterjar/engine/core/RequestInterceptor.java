@@ -3,6 +3,7 @@ package io.clusterjar.engine.core;
 import io.clusterjar.engine.command.CommandTrait;
 import io.clusterjar.engine.intercept.InjectedCrashException;
 import io.clusterjar.engine.intercept.RequestAction;
+import io.clusterjar.engine.intercept.RequestFilter;
 import io.clusterjar.engine.intercept.RequestPhase;
 import io.clusterjar.engine.intercept.RequestRule;
 import io.clusterjar.engine.intercept.RequestRules;
@@ -167,7 +168,7 @@ final class RequestInterceptor {
      * Intercepts a command of a transaction or script. Returns true if a fault wrote its reply. A queued command was
      * already intercepted on arrival, so only stubbed replies apply to it here.
      */
-    boolean interceptNested(Caller caller, Command command, Args args) {
+    boolean interceptNested(Caller caller, @Nullable Command command, Args args) {
         Connection client = caller.client();
         if (rules.rules().isEmpty() || !isIntercepted(client)) {
             return false;
@@ -204,6 +205,27 @@ final class RequestInterceptor {
         LiveRequestView request = new LiveRequestView(rules.node(), client, command, args);
         for (RequestRule rule : rules.rules()) {
             if (rule.action().phase() != RequestPhase.BEFORE_COMMAND && rule.trigger(request)) {
+                pending.add(new PendingAction(client, rule.action()));
+            }
+        }
+    }
+
+    /**
+     * Called after an unknown command has been rejected. Only the rules that name it apply, so that a client's feature
+     * probes do not count for wider patterns.
+     *
+     * @param container true if only the subcommand is unknown
+     */
+    void afterUnknown(Connection client, Args args, boolean container) {
+        if (!isIntercepted(client)) {
+            return;
+        }
+        LiveRequestView request = new LiveRequestView(rules.node(), client, null, args);
+        for (RequestRule rule : rules.rules()) {
+            RequestFilter filter = rule.filter();
+            boolean named = filter.namesSubcommandOf(request)
+                    || (!container && filter.commands().contains(request.command()));
+            if (named && rule.action().phase() != RequestPhase.BEFORE_COMMAND && rule.trigger(request)) {
                 pending.add(new PendingAction(client, rule.action()));
             }
         }

@@ -59,7 +59,7 @@ final class RequestJournal {
     }
 
     /** Adds a command of a transaction or script, whose reply is the last in its caller's writer. */
-    void addNested(Caller caller, Command command, Args args, int start) {
+    void addNested(Caller caller, @Nullable Command command, Args args, int start) {
         Source source = caller.isNested() ? Source.SCRIPT : Source.TRANSACTION;
         add(
                 caller.client(),

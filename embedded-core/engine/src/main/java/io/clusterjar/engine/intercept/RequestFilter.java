@@ -88,7 +88,7 @@ public record RequestFilter(
     }
 
     public boolean matches(RequestView request) {
-        return (commands.isEmpty() || matchesCommand(request.command()))
+        return (commands.isEmpty() || matchesCommand(request))
                 && (access != Access.READ || request.isReadOnly())
                 && (access != Access.WRITE || request.isWrite())
                 && (client.isEmpty() || client.equals(request.clientName()))
@@ -99,9 +99,22 @@ public record RequestFilter(
     }
 
     /** A container command matches all of its subcommands. */
-    private boolean matchesCommand(String command) {
+    private boolean matchesCommand(RequestView request) {
+        String command = request.command();
         int bar = command.indexOf('|');
-        return commands.contains(command) || bar > 0 && commands.contains(command.substring(0, bar));
+        return commands.contains(command)
+                || (bar > 0 ? commands.contains(command.substring(0, bar)) : namesSubcommandOf(request));
+    }
+
+    /** Returns true if a name consists of the request's first two words, which the node may not know as a command. */
+    public boolean namesSubcommandOf(RequestView request) {
+        String prefix = request.command() + '|';
+        if (commands.stream().noneMatch(name -> name.startsWith(prefix))) {
+            return false;
+        }
+        List<byte[]> words = request.args();
+        return words.size() > 1
+                && commands.contains(prefix + Bytes.text(words.get(1)).toLowerCase(Locale.ROOT));
     }
 
     /** Describes every criterion except the nodes: {@code SET cart:42 with NX of client shop}. */

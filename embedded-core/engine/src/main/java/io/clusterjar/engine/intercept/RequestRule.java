@@ -31,6 +31,10 @@ public final class RequestRule {
         this.listener = listener;
     }
 
+    public RequestFilter filter() {
+        return filter;
+    }
+
     public RequestAction action() {
         return action;
     }

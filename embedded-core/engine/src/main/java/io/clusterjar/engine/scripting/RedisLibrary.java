@@ -176,6 +176,10 @@ final class RedisLibrary implements LazyFunction.Library {
         run.isInCommand = true;
         try {
             Command command = commands.find(args);
+            if (command == null && nestedCalls.interceptUnknown(run.caller, args)) {
+                run.isInCommand = false;
+                return reply(run, call);
+            }
             String error = checkCommand(run, command);
             if (error != null || command == null) {
                 nestedCalls.countRejection(command, String.valueOf(error));
