@@ -60,9 +60,13 @@ final class Analysis {
         List<Loss> losses = findLosses();
         List<RecordedRequest> examined = all ? requests : List.of();
         List<List<RecordedRequest>> repeated = DuplicateSearch.find(examined, this::survives, this::lastRecoveryNs);
+        List<List<RecordedRequest>> listed = all && recording.evictedWrites() > 0
+                ? new EvictedRetries(recording.readOutlines())
+                        .addTo(repeated, examined, this::survivesUnlisted, this::lastRecoveryNs)
+                : repeated;
         return new Findings(
                 losses,
-                repeated.stream().map(this::duplicateOf).toList(),
+                listed.stream().map(this::duplicateOf).toList(),
                 findLateWrites(examined, repeated),
                 recording.errors().groups().stream()
                         .map(group -> ErrorGroup.of(group, startNs))
@@ -166,6 +170,11 @@ final class Analysis {
 
     private boolean survives(RecordedRequest write) {
         return !discarded.containsKey(write) && !undecided.contains(write);
+    }
+
+    /** Works like {@link #survives}, for a write that is not among {@link #requests}. */
+    private boolean survivesUnlisted(RecordedRequest write) {
+        return search.canDecide(write) && search.check(write) == null;
     }
 
     private boolean isComplete() {

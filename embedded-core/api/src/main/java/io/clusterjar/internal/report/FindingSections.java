@@ -36,7 +36,8 @@ public final class FindingSections {
             sections.add(new Section(heading, heading, items));
         }
         if (!findings.complete()) {
-            sections.add(new Section(Findings.INCOMPLETE, "the findings are incomplete", List.of()));
+            String note = Findings.INCOMPLETE + " Commands that were executed twice can be missing too.";
+            sections.add(new Section(note, "the findings are incomplete", List.of()));
         }
         addDuplicates(sections, findings, false);
         addDuplicates(sections, findings, true);

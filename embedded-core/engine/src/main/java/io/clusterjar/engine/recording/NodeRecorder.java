@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One node's part of a {@link RequestRecording}, across restarts. Writes and other requests have separate rings, so that
- * reads cannot evict writes. Changed on the node's thread, and read at safepoints.
+ * reads cannot evict writes. A third ring has an outline of each script and transaction, because a long one evicts
+ * itself from the first. Changed on the node's thread, and read at safepoints.
  */
 public final class NodeRecorder {
     public static final int WRITE = RecordLog.WRITE;
@@ -37,6 +38,7 @@ public final class NodeRecorder {
     private final Pauses pauses;
     private final RecordLog writes;
     private final RecordLog others;
+    private final RecordLog outlines;
     private final DelayedReplies delayedReplies = new DelayedReplies();
     private final KeyFinder keyFinder = new KeyFinder();
     private final Map<Integer, ReplyProgress> connections = new LinkedHashMap<>();
@@ -46,7 +48,14 @@ public final class NodeRecorder {
     private int lastConnection;
     private boolean feedsOutsideReplica;
 
-    NodeRecorder(RequestRecording recording, String node, ChunkPool writePool, ChunkPool otherPool) {
+    /** The context of the current write. */
+    private int database;
+
+    private long inputDelayNs;
+    private long sinceCloseNs;
+    private long unansweredNs;
+
+    NodeRecorder(RequestRecording recording, String node, ChunkPool writePool, ChunkPool otherPool, ChunkPool outlinePool) {
         this.recording = recording;
         this.node = node;
         history = new NodeHistory(recording, this, node);
@@ -54,6 +63,7 @@ public final class NodeRecorder {
         pauses = new Pauses(recording);
         writes = new RecordLog(writePool, node);
         others = new RecordLog(otherPool, node);
+        outlines = new RecordLog(outlinePool, node);
     }
 
     public RequestRecording recording() {
@@ -133,14 +143,22 @@ public final class NodeRecorder {
      * @param unansweredNs the result of {@link #addDelayedReply}, or 0
      */
     public int beginWrite(WrittenKeys keys, long inputDelayNs, long sinceCloseNs, long unansweredNs) {
-        if (keys.database() != 0 || inputDelayNs >= MIN_DELAY_NS || sinceCloseNs >= 0 || unansweredNs >= MIN_DELAY_NS) {
-            writes.appendContext(
-                    keys.database(),
+        database = keys.database();
+        this.inputDelayNs = inputDelayNs;
+        this.sinceCloseNs = sinceCloseNs;
+        this.unansweredNs = unansweredNs;
+        appendContext(writes);
+        return RecordLog.flagsOf(keys);
+    }
+
+    private void appendContext(RecordLog log) {
+        if (database != 0 || inputDelayNs >= MIN_DELAY_NS || sinceCloseNs >= 0 || unansweredNs >= MIN_DELAY_NS) {
+            log.appendContext(
+                    database,
                     millis(Math.max(0, inputDelayNs)),
                     sinceCloseNs < 0 ? -1 : millis(sinceCloseNs),
                     millis(unansweredNs));
         }
-        return RecordLog.flagsOf(keys);
     }
 
     /** Notes a write whose reply a fault will delay; see {@link DelayedReplies#add}. */
@@ -173,6 +191,7 @@ public final class NodeRecorder {
             log.append(identity, args, keyIndex(spec, args), null, Bytes.EMPTY);
         }
         stamp(log, from, flags, atNs, replyEndBytes);
+        outline(from, flags, command);
     }
 
     /** Records any request. {@code spec} is null for an unknown command, and {@code error} is empty on success. */
@@ -191,6 +210,20 @@ public final class NodeRecorder {
         long identity = RecordLog.identity(outcome, command, from.client);
         log.append(identity, args, spec == null ? 0 : keyIndex(spec, args), secrets, error);
         stamp(log, from, outcome, atNs, replyEndBytes);
+        outline(from, flags, command);
+    }
+
+    /** Copies the last record if it is a script or transaction, or its first write with that command. */
+    private void outline(ReplyProgress from, int flags, int command) {
+        if ((flags & UNIT) != 0) {
+            from.nestedCommands.clear();
+        } else if ((flags & (IN_TRANSACTION | IN_SCRIPT)) != 0 && !from.nestedCommands.get(command)) {
+            from.nestedCommands.set(command);
+        } else {
+            return;
+        }
+        appendContext(outlines);
+        outlines.appendLastOf(writes);
     }
 
     private void stamp(RecordLog log, ReplyProgress from, int flags, long atNs, long replyEndBytes) {
@@ -324,11 +357,13 @@ public final class NodeRecorder {
     void publish() {
         writes.publish();
         others.publish();
+        outlines.publish();
     }
 
     void clear() {
         writes.clear();
         others.clear();
+        outlines.clear();
         tallies.clear();
         delayedReplies.clear();
         feedsOutsideReplica = false;

@@ -192,6 +192,16 @@ final class RecordLog {
         requests++;
     }
 
+    /** Appends a copy of the last request of another log, without the keys that follow it. */
+    void appendLastOf(RecordLog other) {
+        int sizeBytes = (char) CHAR.get(other.bytes, other.start);
+        reserve(sizeBytes);
+        System.arraycopy(other.bytes, other.start, bytes, end, sizeBytes);
+        start = end;
+        end += sizeBytes;
+        requests++;
+    }
+
     /** Returns the number of write commands that a request completes, given the nested ones that precede it. */
     static int writeCount(int flags, int nestedWrites) {
         return (flags & WRITE) + ((flags & UNIT) != 0 ? nestedWrites : 0);

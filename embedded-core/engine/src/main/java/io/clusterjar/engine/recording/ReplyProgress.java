@@ -2,6 +2,7 @@ package io.clusterjar.engine.recording;
 
 import io.clusterjar.engine.port.net.ArrivalTimes;
 import io.clusterjar.engine.port.net.UndeliveredBytes;
+import java.util.BitSet;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ public final class ReplyProgress {
     WriteTally tally = new WriteTally();
     /** The writes of the running transaction or script. */
     int nestedWrites;
+    /** The indexes of their commands. */
+    final BitSet nestedCommands = new BitSet(0);
 
     final String endpoint;
 

@@ -15,12 +15,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recorded requests and the replication history of a deployment, in less than 4 MB. The two rings take 3.3 MB of
+ * The recorded requests and the replication history of a deployment, in less than 4 MB. The three rings take 3.4 MB of
  * that, and every table has a limit. Thread-safe; reading and clearing need a safepoint.
  */
 public final class RequestRecording {
     static final int WRITE_CHUNKS = 600;
     static final int OTHER_CHUNKS = 200;
+    static final int OUTLINE_CHUNKS = 32;
     /** The number of client labels. Further clients are labelled by their endpoints, or else as "other". */
     static final int MAX_CLIENTS = 512;
     /** The number of closed connections whose replies had not all been delivered. */
@@ -44,6 +45,7 @@ public final class RequestRecording {
     private final ErrorTally errors = new ErrorTally();
     private final ChunkPool writes = new ChunkPool(WRITE_CHUNKS);
     private final ChunkPool others = new ChunkPool(OTHER_CHUNKS);
+    private final ChunkPool outlines = new ChunkPool(OUTLINE_CHUNKS);
     private final Map<String, NodeRecorder> nodes = new LinkedHashMap<>();
     private final List<CommandSpec> commands = new ArrayList<>();
     private final Map<String, Integer> commandIndexes = new HashMap<>();
@@ -72,7 +74,7 @@ public final class RequestRecording {
     public synchronized NodeRecorder node(String name) {
         NodeRecorder recorder = nodes.get(name);
         if (recorder == null) {
-            recorder = new NodeRecorder(this, name, writes, others);
+            recorder = new NodeRecorder(this, name, writes, others, outlines);
             nodes.put(name, recorder);
         }
         return recorder;
@@ -219,6 +221,15 @@ public final class RequestRecording {
         return new RecordReader(this, chunks, request -> true);
     }
 
+    /**
+     * Returns the latest scripts and transactions that changed data, oldest first. Each follows its first write of each
+     * command.
+     */
+    public synchronized List<RecordedRequest> readOutlines() {
+        nodes.values().forEach(NodeRecorder::publish);
+        return new RecordReader(this, outlines.chunks(), request -> true).requests();
+    }
+
     /** Starts to keep the writes that the ring evicts, for as long as the caller refers to the result. */
     public WriteArchive archiveWrites() {
         lineage.extendLimits();
@@ -271,6 +282,7 @@ public final class RequestRecording {
         nodes.values().forEach(NodeRecorder::clear);
         writes.clear();
         others.clear();
+        outlines.clear();
         errors.clear();
         lineage.clearEvents();
         clients.subList(1, clients.size()).clear();
