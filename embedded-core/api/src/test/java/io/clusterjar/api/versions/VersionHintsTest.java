@@ -4,13 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.FailureReport;
 import io.clusterjar.LocalClient;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.engine.command.CommandCatalogue;
 import io.clusterjar.engine.intercept.FailedRequests;
+import io.clusterjar.engine.profile.ServerProfile;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The section of a failure report that names the version which a rejected request needs. */
@@ -49,6 +58,43 @@ class VersionHintsTest {
 
             assertThat(redis.describe()).startsWith(HEADING + ":\n  " + hint);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldNameTheOptionForEveryCommandThatOnlyOtherVersionsHave(ServerVersion version) {
+        Set<String> missing = new TreeSet<>();
+        Stream.of(ServerProfile.values()).forEach(profile -> missing.addAll(commandsOf(profile)));
+        missing.removeAll(commandsOf(ServerProfile.valueOf(version.name())));
+        assertThat(missing).isNotEmpty();
+
+        try (EmbeddedRedis redis = start(version)) {
+            for (String name : missing) {
+                sendRejected(redis, name);
+
+                assertThat(redis.describe())
+                        .containsPattern(HEADING + ":\n  " + name + " .*(ServerVersion|RedisModule)\\.");
+                redis.reset();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HTTL h FIELDS 1 f, ServerVersion.REDIS_7_4", "CLIENT CAPA x, ServerVersion.VALKEY_8_1", "JSON.GET k, RedisModule.JSON"})
+    void shouldNameTheOptionInTheReportOfAFailedTest(String request, String option) {
+        try (EmbeddedRedis redis = start(ServerVersion.REDIS_7_2)) {
+            sendRejected(redis, request);
+
+            assertThat(FailureReport.attach(new AssertionError("failed"), getClass(), "hint", redis))
+                    .hasStackTraceContaining(HEADING)
+                    .hasStackTraceContaining(option);
+        }
+    }
+
+    private static List<String> commandsOf(ServerProfile profile) {
+        return CommandCatalogue.of(profile).dataNodeSpecs().stream()
+                .map(spec -> spec.name().replace('|', ' ').toUpperCase(Locale.ROOT))
+                .toList();
     }
 
     @ParameterizedTest
