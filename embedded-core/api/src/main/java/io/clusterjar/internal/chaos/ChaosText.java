@@ -2,6 +2,7 @@ package io.clusterjar.internal.chaos;
 
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.simulation.plan.MixNames;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
@@ -18,7 +19,7 @@ final class ChaosText {
     static String attributes(ChaosSpec spec, FaultPlan plan) {
         long seed = spec.seed();
         String faults = spec.faults() instanceof FaultMix mix && plan.steps().size() > MAX_PRINTED_STEPS
-                ? mix.toString()
+                ? MixNames.format(mix)
                 : plan.steps().stream().map(FaultStep::toString).collect(Collectors.joining("; "));
         return "seed = " + seed + (seed == (int) seed ? "" : "L")
                 + ", duration = \"" + Durations.format(spec.duration())

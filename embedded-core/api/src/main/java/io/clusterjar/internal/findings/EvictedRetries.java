@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EvictedRetries {
     /** One run of a script or transaction, whose writes all have the same position. */
-    private record Execution(Connection connection, @Nullable Position position) {
+    private record Execution(
+            Connection connection, @Nullable Position position) {
         static Execution of(RecordedRequest write) {
             return new Execution(Connection.of(write), write.position());
         }

@@ -1,6 +1,7 @@
 package io.clusterjar.simulation.plan;
 
 import io.clusterjar.internal.simulation.plan.FaultPlanGenerator;
+import io.clusterjar.internal.simulation.plan.MixNames;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -224,27 +225,12 @@ public final class FaultMix implements FaultSource {
 
     private static Kind kind(String name) {
         for (Kind kind : Kind.values()) {
-            if (kind.toString().equals(name) || currentName(kind).equals(name)) {
+            if (kind.toString().equals(name) || MixNames.of(kind).equals(name)) {
                 return kind;
             }
         }
         throw new IllegalArgumentException("kind=" + name + " must be " + RATE_OPTION + " or one of "
-                + Arrays.stream(Kind.values()).map(FaultMix::currentName).toList());
-    }
-
-    /** Returns the name of the fault that a kind generates, where the kind has an older name. */
-    private static String currentName(Kind kind) {
-        return switch (kind) {
-            case ISOLATION -> "isolate";
-            case LOSSY -> "loss";
-            case SLOW -> "latency";
-            case NARROW -> "bandwidth";
-            case REQUESTS -> "request";
-            case CLOSE -> "close-after";
-            case IDLE -> "drop-idle";
-            case RELOCATE -> "address";
-            default -> kind.toString();
-        };
+                + Arrays.stream(Kind.values()).map(MixNames::of).toList());
     }
 
     /**

@@ -80,7 +80,11 @@ class VersionHintsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HTTL h FIELDS 1 f, ServerVersion.REDIS_7_4", "CLIENT CAPA x, ServerVersion.VALKEY_8_1", "JSON.GET k, RedisModule.JSON"})
+    @CsvSource({
+        "HTTL h FIELDS 1 f, ServerVersion.REDIS_7_4",
+        "CLIENT CAPA x, ServerVersion.VALKEY_8_1",
+        "JSON.GET k, RedisModule.JSON"
+    })
     void shouldNameTheOptionInTheReportOfAFailedTest(String request, String option) {
         try (EmbeddedRedis redis = start(ServerVersion.REDIS_7_2)) {
             sendRejected(redis, request);

@@ -55,7 +55,8 @@ public final class NodeRecorder {
     private long sinceCloseNs;
     private long unansweredNs;
 
-    NodeRecorder(RequestRecording recording, String node, ChunkPool writePool, ChunkPool otherPool, ChunkPool outlinePool) {
+    NodeRecorder(
+            RequestRecording recording, String node, ChunkPool writePool, ChunkPool otherPool, ChunkPool outlinePool) {
         this.recording = recording;
         this.node = node;
         history = new NodeHistory(recording, this, node);
