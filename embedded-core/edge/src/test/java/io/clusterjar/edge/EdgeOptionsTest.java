@@ -257,6 +257,13 @@ class EdgeOptionsTest {
     }
 
     @Test
+    void shouldKeepTheSpacesOfAPasswordWhenItsFileEndsWithBlankLines() throws IOException {
+        Files.writeString(file("a"), " secret \r\n  \r\n\r\n\t");
+
+        assertThat(describe("password-file=~a").builder().settings().password()).isEqualTo(" secret ");
+    }
+
+    @Test
     void shouldListEveryOptionInTheManual() throws IOException {
         List<String> rows = Files.readAllLines(Repository.ROOT.resolve("docs/reference/properties.md")).stream()
                 .filter(line -> line.contains("| `clusterjar.edge.") && line.contains("| `--"))

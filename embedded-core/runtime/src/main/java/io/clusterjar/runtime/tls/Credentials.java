@@ -11,6 +11,7 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -107,10 +108,17 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
             return true;
         }
         Signature signature = Signature.getInstance(algorithm);
+        byte[] message = {1}; // JDK 17 does not verify an EdDSA signature without a message
         signature.initSign(key);
+        signature.update(message);
         byte[] signed = signature.sign();
         signature.initVerify(publicKey);
-        return signature.verify(signed);
+        signature.update(message);
+        try {
+            return signature.verify(signed);
+        } catch (SignatureException e) {
+            return false; // the keys differ in size or curve
+        }
     }
 
     interface Loader<T> {

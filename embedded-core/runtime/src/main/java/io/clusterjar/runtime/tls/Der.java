@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,6 +139,23 @@ final class Der {
      * @throws IllegalArgumentException if the data is truncated
      */
     static byte @Nullable [] find(byte[] content, int tag) {
+        List<byte[]> values = findAll(content, tag);
+        return values.isEmpty() ? null : values.get(0);
+    }
+
+    /** Returns true if {@code bytes} are exactly one sequence. */
+    static boolean isSequence(byte[] bytes) {
+        try {
+            byte[] content = find(bytes, SEQUENCE);
+            return content != null && Arrays.equals(sequence(content), bytes);
+        } catch (IllegalArgumentException e) {
+            return false; // not DER
+        }
+    }
+
+    /** Like {@link #find}, but returns the values of all elements with this tag. */
+    static List<byte[]> findAll(byte[] content, int tag) {
+        List<byte[]> values = new ArrayList<>();
         int at = 0;
         while (at < content.length) {
             int found = content[at] & 0xFF;
@@ -153,10 +172,10 @@ final class Der {
                 throw new IllegalArgumentException("Truncated DER data");
             }
             if (found == tag) {
-                return Arrays.copyOfRange(content, from, from + length);
+                values.add(Arrays.copyOfRange(content, from, from + length));
             }
             at = from + length;
         }
-        return null;
+        return values;
     }
 }

@@ -20,15 +20,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Cipher;
-import javax.crypto.EncryptedPrivateKeyInfo;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and writes certificates and private keys in PEM format. */
 public final class Pem {
-    private static final Pattern BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----", Pattern.DOTALL);
+    /** The groups are the label, the cipher and IV of a key with traditional encryption, and the Base64 text. */
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----"
+            + "(?:\\s*Proc-Type: *4,ENCRYPTED\\s+DEK-Info: *([\\w-]+),(\\p{XDigit}+))?"
+            + "([^-]*)-----END \\1-----");
+
     private static final Pattern END = Pattern.compile("-----END [A-Z0-9 ]+-----");
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String KEY = "PRIVATE KEY";
@@ -41,7 +41,13 @@ public final class Pem {
 
     private Pem() {}
 
-    private record Block(String label, byte[] bytes) {}
+    private record Block(String label, @Nullable String cipher, @Nullable String hexIv, byte[] bytes) {
+        byte[] decrypted(String password) throws IOException, GeneralSecurityException {
+            return cipher == null || hexIv == null
+                    ? bytes
+                    : KeyDecryptor.decryptTraditional(bytes, cipher, hexIv, password);
+        }
+    }
 
     public static String text(X509Certificate certificate) throws GeneralSecurityException {
         return text(CERTIFICATE, certificate.getEncoded());
@@ -92,18 +98,19 @@ public final class Pem {
                     return key(block.bytes);
                 }
                 case "RSA PRIVATE KEY" -> {
-                    return key(toPkcs8(Der.sequence(Der.oid(RSA), Der.element(5)), block.bytes));
+                    return key(toPkcs8(Der.sequence(Der.oid(RSA), Der.element(5)), block.decrypted(password)));
                 }
                 case "EC PRIVATE KEY" -> {
-                    byte[] content = Objects.requireNonNull(Der.find(block.bytes, Der.SEQUENCE));
+                    byte[] sec1 = block.decrypted(password);
+                    byte[] content = Objects.requireNonNull(Der.find(sec1, Der.SEQUENCE));
                     byte[] curve = Der.find(content, CURVE_FIELD);
                     if (curve == null) {
                         throw new IOException("the EC private key does not specify its curve");
                     }
-                    return key(toPkcs8(Der.sequence(Der.oid(ELLIPTIC), curve), block.bytes));
+                    return key(toPkcs8(Der.sequence(Der.oid(ELLIPTIC), curve), sec1));
                 }
                 case "ENCRYPTED PRIVATE KEY" -> {
-                    return key(decrypt(block.bytes, password));
+                    return key(KeyDecryptor.decryptPkcs8(block.bytes, password));
                 }
                 default -> {} // certificates, parameters
             }
@@ -114,19 +121,6 @@ public final class Pem {
     /** Wraps a PKCS#1 or SEC1 key in PKCS#8. */
     private static byte[] toPkcs8(byte[] algorithm, byte[] key) {
         return Der.sequence(Der.integer(BigInteger.ZERO), algorithm, Der.octets(key));
-    }
-
-    private static byte[] decrypt(byte[] bytes, String password) throws IOException, GeneralSecurityException {
-        EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);
-        String named = info.getAlgName();
-        // PBES2 names the actual algorithm in its parameters.
-        String algorithm = named.equals("PBES2") || named.equals("1.2.840.113549.1.5.13")
-                ? String.valueOf(info.getAlgParameters())
-                : named;
-        Key secret = SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray()));
-        Cipher cipher = Cipher.getInstance(algorithm);
-        cipher.init(Cipher.DECRYPT_MODE, secret, info.getAlgParameters());
-        return info.getKeySpec(cipher).getEncoded();
     }
 
     private static PrivateKey key(byte[] bytes) throws GeneralSecurityException {
@@ -152,7 +146,8 @@ public final class Pem {
         List<Block> blocks = new ArrayList<>();
         while (matcher.find()) {
             try {
-                blocks.add(new Block(matcher.group(1), Base64.getMimeDecoder().decode(matcher.group(2))));
+                byte[] bytes = Base64.getMimeDecoder().decode(matcher.group(4));
+                blocks.add(new Block(matcher.group(1), matcher.group(2), matcher.group(3), bytes));
             } catch (IllegalArgumentException e) {
                 throw new IOException("the PEM block " + matcher.group(1) + " is corrupt", e);
             }

@@ -319,7 +319,7 @@ public final class EdgeDescription {
             }
         }
 
-        /** Returns the only line of the file, without its byte order mark and line ending. */
+        /** Returns the only line of the file, without its byte order mark, line ending and trailing blank lines. */
         String secretInFile() {
             Path file = file();
             List<String> lines;
@@ -329,6 +329,9 @@ public final class EdgeDescription {
                         .toList();
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(label + ": " + e.getMessage(), e);
+            }
+            while (lines.size() > 1 && lines.get(lines.size() - 1).isBlank()) {
+                lines = lines.subList(0, lines.size() - 1);
             }
             if (lines.size() != 1) {
                 throw new IllegalArgumentException(
