@@ -345,6 +345,10 @@ public final class ClusterTime {
         detachFromSystemClock();
     }
 
+    boolean isTicking() {
+        return anchor.speed != 0;
+    }
+
     boolean runsAtRealSpeed() {
         return anchor.speed == 1;
     }

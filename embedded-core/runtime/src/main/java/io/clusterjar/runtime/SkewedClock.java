@@ -68,6 +68,11 @@ public final class SkewedClock implements Clock {
     }
 
     @Override
+    public boolean isTicking() {
+        return time.isTicking();
+    }
+
+    @Override
     public long runningNs() {
         return monotonicNs() - stalledNs;
     }

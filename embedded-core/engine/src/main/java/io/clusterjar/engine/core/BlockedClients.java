@@ -408,7 +408,7 @@ public final class BlockedClients implements KeyListener {
         }
         long soonestMs = execution.isSuspended() ? SUSPENDED_POLL_MS : 0;
         Timers.Timer newTimer =
-                env.timers().after(Math.max(soonestMs, deadlineMs - env.monotonicMs()), this::onDeadline);
+                env.timers().after(Math.max(soonestMs, env.time().delayUntilMs(deadlineMs)), this::onDeadline);
         if (timer != null) {
             timer.cancel(); // only after the new timer has been allocated
         }
@@ -420,8 +420,8 @@ public final class BlockedClients implements KeyListener {
         timer = null;
         serve(); // serve ready keys before their clients time out
         env.time().update();
-        long nowMs = env.monotonicMs();
-        for (BlockingState state = nextTimedOut(nowMs); state != null; state = nextTimedOut(nowMs)) {
+        long passedMs = env.time().passedMs();
+        for (BlockingState state = nextTimedOut(passedMs); state != null; state = nextTimedOut(passedMs)) {
             if (state.cause == BlockingState.Cause.KEYS && state.deadlineMs < state.timeoutAtMs) {
                 retry(state);
             } else {
@@ -435,10 +435,10 @@ public final class BlockedClients implements KeyListener {
      * Returns the next client that has timed out. While a command is suspended only injected delays end, because the
      * command may still serve the other clients.
      */
-    private @Nullable BlockingState nextTimedOut(long nowMs) {
+    private @Nullable BlockingState nextTimedOut(long passedMs) {
         boolean suspended = execution.isSuspended();
         for (BlockingState state : deadlines) {
-            if (state.deadlineMs > nowMs) {
+            if (state.deadlineMs > passedMs) {
                 return null;
             } else if (!suspended || state.cause == BlockingState.Cause.DELAY) {
                 return state;

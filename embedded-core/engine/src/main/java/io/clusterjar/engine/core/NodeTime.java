@@ -64,4 +64,19 @@ final class NodeTime {
     long monotonicMs() {
         return clock.monotonicNs() / 1_000_000;
     }
+
+    /**
+     * Returns the latest deadline in {@link #monotonicMs} that has passed. A deadline is rounded down, so on a ticking
+     * clock it passes only at the end of its millisecond, as in Redis. Otherwise it passes at the start, so that an
+     * advance by exactly the timeout ends a wait.
+     */
+    long passedMs() {
+        long monotonicMs = monotonicMs();
+        return clock.isTicking() ? Math.max(0, monotonicMs - 1) : monotonicMs;
+    }
+
+    /** Returns the delay of a timer that checks a deadline, or 0 if the deadline has passed. */
+    long delayUntilMs(long deadlineMs) {
+        return deadlineMs <= passedMs() ? 0 : Math.max(1, deadlineMs - monotonicMs());
+    }
 }

@@ -69,9 +69,11 @@ public final class Pauses {
      */
     public void begin(Purpose purpose, long durationMs, Mode mode) {
         long nowMs = time.monotonicMs();
-        long until = durationMs > Long.MAX_VALUE - 1 - nowMs ? Long.MAX_VALUE : nowMs + durationMs;
+        long passedMs = time.passedMs();
+        long startMs = durationMs > 0 ? nowMs : passedMs; // an empty pause is over at once
+        long until = durationMs > Long.MAX_VALUE - 1 - startMs ? Long.MAX_VALUE : startMs + durationMs;
         int i = purpose.ordinal();
-        boolean active = untilMs[i] > nowMs;
+        boolean active = untilMs[i] > passedMs;
         modes[i] = active && modes[i] == Mode.ALL ? Mode.ALL : mode;
         sinceMs[i] = active ? sinceMs[i] : nowMs;
         untilMs[i] = active ? Math.max(untilMs[i], until) : until;
@@ -93,12 +95,11 @@ public final class Pauses {
 
     private void schedule() {
         stop();
-        long nowMs = time.monotonicMs();
-        long next = nextEndMs(nowMs);
+        long next = nextEndMs();
         idle = next == 0;
         checks.refresh();
         if (next > 0 && next < Long.MAX_VALUE) {
-            timer = timers.after(next - nowMs, () -> {
+            timer = timers.after(time.delayUntilMs(next), () -> {
                 listener.onPauseEnded();
                 schedule();
             });
@@ -120,9 +121,9 @@ public final class Pauses {
         if (idle) {
             return false;
         }
-        long nowMs = time.monotonicMs();
+        long passedMs = time.passedMs();
         for (long until : untilMs) {
-            if (until > nowMs) {
+            if (until > passedMs) {
                 return true;
             }
         }
@@ -130,7 +131,7 @@ public final class Pauses {
     }
 
     public boolean isActive(Purpose purpose) {
-        return !idle && untilMs[purpose.ordinal()] > time.monotonicMs();
+        return !idle && untilMs[purpose.ordinal()] > time.passedMs();
     }
 
     /** Returns the time for which the pause of a purpose has lasted, or -1 if it is not active. */
@@ -143,21 +144,27 @@ public final class Pauses {
         if (idle) {
             return false;
         }
-        long nowMs = time.monotonicMs();
+        long passedMs = time.passedMs();
         for (int i = 0; i < untilMs.length; i++) {
-            if (untilMs[i] > nowMs && (mayReplicate || modes[i] == Mode.ALL)) {
+            if (untilMs[i] > passedMs && (mayReplicate || modes[i] == Mode.ALL)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns the earliest deadline, or 0 if no pause is active. */
-    private long nextEndMs(long nowMs) {
+    /**
+     * Returns the earliest deadline, or 0 if no pause is active. Clears those that have passed, which would otherwise
+     * apply again if the clock resumed ticking within their millisecond.
+     */
+    private long nextEndMs() {
+        long passedMs = time.passedMs();
         long next = 0;
-        for (long until : untilMs) {
-            if (until > nowMs && (next == 0 || until < next)) {
-                next = until;
+        for (int i = 0; i < untilMs.length; i++) {
+            if (untilMs[i] <= passedMs) {
+                untilMs[i] = 0;
+            } else if (next == 0 || untilMs[i] < next) {
+                next = untilMs[i];
             }
         }
         return next;

@@ -14,6 +14,11 @@ public interface Clock {
     /** Returns monotonic nanoseconds from an arbitrary origin, for measuring durations. */
     long monotonicNs();
 
+    /** Returns true while time passes by itself: not in virtual time, nor while a test freezes or advances it. */
+    default boolean isTicking() {
+        return false;
+    }
+
     /**
      * Returns monotonic time without the stalls of the JVM, for measuring how long a peer has been silent. A reading
      * during a stall can be later than the next one.
