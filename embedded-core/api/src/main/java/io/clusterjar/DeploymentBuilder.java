@@ -115,7 +115,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * {@code config("rename-command", "CONFIG \"\"")} disables it, as many hosted services do.
      *
      * <p>A value may be quoted as in {@code redis.conf}: {@code "\"\""} is the empty value. Other quotes in passwords
-     * are literal. Deprecated directives that Redis ignores, such as {@code lua-replicate-commands}, are ignored.
+     * are literal. Deprecated directives that Redis ignores, such as {@code lua-replicate-commands}, are ignored, as is
+     * {@code maxheap}. {@code requirepass} is the default of {@code masterauth}, unless {@code masteruser} or the rules
+     * of the default user are set.
      *
      * <p>The order of this method and {@link #version} does not matter. A parameter or value that only other versions
      * accept is rejected by {@link #spec()} and at the start.

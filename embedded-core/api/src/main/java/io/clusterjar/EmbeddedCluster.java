@@ -178,9 +178,12 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     /**
      * Adds a master without slots and waits until all running nodes know it. Use {@link #rebalance()} to assign slots.
-     * The node gets the first node's configuration, a free port and the next name.
+     * The node gets the first node's configuration and the next name. If the nodes have
+     * {@linkplain DeploymentBuilder#port consecutive ports}, it gets the next one unless that is in use, and otherwise
+     * a free port.
      *
-     * <p>{@link #reset()} removes the node. Reopening a {@linkplain DeploymentBuilder#directory directory} restores it.
+     * <p>{@link #reset()} removes the node. Reopening a {@linkplain DeploymentBuilder#directory directory} restores it,
+     * on a free port.
      *
      * @throws StartFailedException if the node cannot start
      * @throws IllegalStateException if no node is running

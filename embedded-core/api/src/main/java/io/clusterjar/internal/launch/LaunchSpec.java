@@ -2,6 +2,7 @@ package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.launch.DataLoader.Source;
 import io.clusterjar.internal.settings.ClockSettings;
 import io.clusterjar.runtime.DiskFactory;
@@ -79,6 +80,23 @@ public record LaunchSpec(
         ServerConfig config = definitions.get(0).config().copy();
         config.set(ConfigKey.CLUSTER_PORT, 0);
         return config;
+    }
+
+    /** Returns the first port after the Redis nodes' consecutive ports that none of {@code nodes} has, or else 0. */
+    int portForAddedNode(List<ManagedNode> nodes) {
+        int first = definitions.get(0).address().port();
+        int next = first;
+        for (NodeDefinition definition : definitions) {
+            if (definition.kind() == NodeDefinition.Kind.REDIS
+                    && definition.address().port() != next++) {
+                return 0;
+            }
+        }
+        List<Integer> taken = nodes.stream().map(node -> node.address().port()).toList();
+        while (taken.contains(next)) {
+            next++;
+        }
+        return first == 0 || next + Address.BUS_PORT_OFFSET > Address.MAX_PORT ? 0 : next;
     }
 
     public LaunchSpec withAdded(List<NodeDefinition> more) {

@@ -7,6 +7,7 @@ import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.NetworkRecorder;
 import io.clusterjar.internal.timeline.TimelineRecorder;
 import io.clusterjar.runtime.NodeRuntime;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -248,8 +249,8 @@ public final class Launcher implements AutoCloseable {
     }
 
     /**
-     * Adds a node on a free port, configured like the first node. It runs the version of its master, or else the
-     * current version of the first node.
+     * Adds a node, configured like the first node. It continues a fixed range of ports if it can. It runs the version
+     * of its master, or else the current version of the first node.
      *
      * @param master the node to replicate from, or null for a master
      * @throws IllegalStateException if there is no running node to join
@@ -260,7 +261,7 @@ public final class Launcher implements AutoCloseable {
             try {
                 node.version().setProfile((master == null ? nodes().get(0) : master).profile());
                 node.deleteFiles(); // a previous deployment may have left files under this name
-                lifecycle.launch(node);
+                launchAdded(node);
                 if (master != null) {
                     LinkVerifier.verifyReplica(node, master);
                 }
@@ -280,6 +281,18 @@ public final class Launcher implements AutoCloseable {
             node.recordState();
             return node;
         });
+    }
+
+    private void launchAdded(ManagedNode node) {
+        int port = replayable ? 0 : spec.portForAddedNode(nodes());
+        node.addresses().setFirstPort(port);
+        try {
+            lifecycle.launch(node);
+        } catch (UncheckedIOException e) { // the port is in use; any other cause fails the second launch too
+            runtime.releasePorts(node.name());
+            node.addresses().setFirstPort(0);
+            lifecycle.launch(node);
+        }
     }
 
     /** Keeps the packet timing that stored replay lines depend on: changes of membership spread by gossip only. */

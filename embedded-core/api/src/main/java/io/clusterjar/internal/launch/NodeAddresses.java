@@ -23,6 +23,11 @@ public final class NodeAddresses {
         return address;
     }
 
+    /** Sets the port of a node that has never been launched. Port 0 selects a free port. */
+    void setFirstPort(int port) {
+        startAddress = startAddress.withPort(port);
+    }
+
     /** Records the address that a new incarnation has bound. */
     void onLaunched(Address bound) {
         startAddress = bound;

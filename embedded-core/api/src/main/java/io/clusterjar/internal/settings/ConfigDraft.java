@@ -7,6 +7,8 @@ import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.config.VersionSearch;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.util.LazyLogger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * immediately. A setting that only some versions accept is rejected when the version is known. Not thread-safe.
  */
 public final class ConfigDraft {
+    /** A parameter that users of other embedded servers set so that those start on Windows. */
+    static final String MAXHEAP = "maxheap";
+
+    static final String MAXHEAP_REASON = "only the Windows port of Redis has this parameter";
+
     /** Names and unquoted values in order of definition. */
     private final List<Map.Entry<String, String>> settings = new ArrayList<>();
     /** The settings that Redis 7.2 accepts. Created on first use, because a new JVM must parse the defaults. */
@@ -35,6 +42,9 @@ public final class ConfigDraft {
         if (name.equalsIgnoreCase("loadmodule")
                 && ConfigValues.unquote(name, value).isEmpty()) {
             skipsModules = true;
+        } else if (name.equalsIgnoreCase(MAXHEAP)) {
+            LazyLogger.of(ConfigDraft.class)
+                    .log(Level.INFO, name + "=" + value + " is ignored: " + MAXHEAP_REASON + ". Remove it");
         } else {
             addLiteral(name, ConfigValues.unquote(name, value));
         }

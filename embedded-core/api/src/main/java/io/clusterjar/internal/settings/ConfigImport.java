@@ -231,6 +231,8 @@ final class ConfigImport implements RedisConfParser.Host {
             return "a sentinel skips the directives of modules";
         } else if (ModuleFilter.concernsModules(directive)) {
             return modules.reasonToRemove(directive);
+        } else if (directive.name().equals(ConfigDraft.MAXHEAP)) {
+            return ConfigDraft.MAXHEAP_REASON;
         }
         String subject = directive.argument(0);
         boolean isExplicit =

@@ -193,7 +193,10 @@ public final class NodeSettings {
                     : new int[nodes];
         }
 
-        /** Rejects a configuration with which the nodes could not connect or authenticate to each other. */
+        /**
+         * Makes {@code requirepass} the default of {@code masterauth}, and rejects a configuration with which the nodes
+         * could not connect or authenticate to each other.
+         */
         public void checkReplication(int nodes) {
             TlsParameters.checkLinks(config, usesTls, nodes > 1);
             if (!config.text(ConfigKey.MASTERAUTH).isEmpty() || isProduction()) {
@@ -201,8 +204,14 @@ public final class NodeSettings {
             }
             if (!config.text(ConfigKey.REQUIREPASS).isEmpty()
                     && config.imported().password() == null) {
+                if (!sets(ConfigKey.MASTERAUTH)
+                        && config.text(ConfigKey.MASTERUSER).isEmpty()
+                        && defaultUserRules().isEmpty()) {
+                    config.set(ConfigKey.MASTERAUTH.configName(), config.text(ConfigKey.REQUIREPASS));
+                    return;
+                }
                 throw new IllegalArgumentException("requirepass without masterauth: replicas cannot authenticate to "
-                        + "their masters; use password(..) or --password");
+                        + "their masters. Set masterauth, or use password(..) or --password");
             }
             if (nodes > 1 && !isDefaultUserOpen()) {
                 throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas "
@@ -211,13 +220,19 @@ public final class NodeSettings {
         }
 
         private boolean isDefaultUserOpen() {
+            List<String> rules = defaultUserRules();
+            return rules.isEmpty() || (rules.contains("on") && rules.contains("nopass"));
+        }
+
+        /** Returns the words of the directive {@code user default}, or an empty list if there is none. */
+        private List<String> defaultUserRules() {
             for (String user : config.users()) {
                 List<String> rules = List.of(user.toLowerCase(Locale.ROOT).split("\\s+"));
                 if (rules.get(0).equals("default")) {
-                    return rules.contains("on") && rules.contains("nopass");
+                    return rules;
                 }
             }
-            return true;
+            return List.of();
         }
 
         /** Returns the configuration of the sentinels, in which {@code own} takes precedence over the files. */

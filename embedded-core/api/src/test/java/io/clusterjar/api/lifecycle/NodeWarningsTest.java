@@ -53,6 +53,16 @@ class NodeWarningsTest {
     }
 
     @Test
+    void shouldLogANoticeWhenMaxheapIsIgnored() {
+        assertThat(EmbeddedRedis.builder().config("MaxHeap", "128M").spec())
+                .isEqualTo(EmbeddedRedis.builder().spec());
+
+        assertThat(lines)
+                .containsExactly(
+                        "MaxHeap=128M is ignored: only the Windows port of Redis has this parameter. Remove it");
+    }
+
+    @Test
     void shouldNameTheNodeWhenAScriptLogs() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1)) {
             cluster.node(1).execute("EVAL", "redis.log(redis.LOG_WARNING, 'low', 'stock')", "0");

@@ -76,7 +76,8 @@ class StartupClassesTest {
         private InvalidProgram() {}
 
         public static void main(String[] args) {
-            EmbeddedClusterBuilder builder = EmbeddedCluster.builder().config("requirepass", "secret");
+            EmbeddedClusterBuilder builder =
+                    EmbeddedCluster.builder().config("requirepass", "secret").config("masteruser", "replicator");
             try {
                 builder.start().close();
             } catch (IllegalArgumentException e) {

@@ -41,7 +41,8 @@ public final class Pem {
 
     private Pem() {}
 
-    private record Block(String label, @Nullable String cipher, @Nullable String hexIv, byte[] bytes) {
+    private record Block(
+            String label, @Nullable String cipher, @Nullable String hexIv, byte[] bytes) {
         byte[] decrypted(String password) throws IOException, GeneralSecurityException {
             return cipher == null || hexIv == null
                     ? bytes
