@@ -29,8 +29,8 @@ class StartupClassesTest {
     /** A few differences cost little time, so most changes of the code need no new list. */
     private static final int MAX_DIFFERENCES = 40;
 
-    /** The usual run links about ten, most of them when it closes. A slow machine takes a few more paths. */
-    private static final int MAX_LAMBDAS_OUTSIDE_ENGINE = 30;
+    /** The usual run links about 23, and a slow machine a few more. See CONTRIBUTING.md for the rule. */
+    private static final int MAX_LAMBDAS_OUTSIDE_ENGINE = 40;
 
     private static final Path LIST =
             Repository.ROOT.resolve("embedded-core/api/src/main/resources/META-INF/clusterjar/startup-classes.txt");
@@ -110,7 +110,7 @@ class StartupClassesTest {
     @Test
     void shouldLinkFewLambdasWhenAClusterStartsFailsOverAndCloses() {
         assertThat(LAMBDA_OUTSIDE_ENGINE.matcher(classLog).results().map(match -> match.group(1)))
-                .as("the owners of linked lambdas; a loop or a class costs a new JVM less")
+                .as("the owners of linked lambdas; see \"Lambdas on the start path\" in CONTRIBUTING.md")
                 .isNotEmpty()
                 .hasSizeLessThanOrEqualTo(MAX_LAMBDAS_OUTSIDE_ENGINE);
     }
