@@ -8,6 +8,7 @@ import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.DurationConverter;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
+import io.clusterjar.cli.up.UpCommand;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
@@ -113,6 +114,8 @@ public final class Main {
                     : (unmatched.isUnknownOption() ? "unknown option '" : "unexpected argument '") + word + "'";
             if (word.endsWith(".conf") && command.getCommandSpec().findOption("--config-file") != null) {
                 message += "; to apply a configuration file, use --config-file " + word;
+            } else if (command.getCommand() instanceof UpCommand && !unmatched.isUnknownOption()) {
+                message += "; to run a command, put it after --";
             }
             suggestions = Suggestions.closest(
                     word,

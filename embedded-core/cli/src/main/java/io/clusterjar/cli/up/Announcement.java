@@ -18,6 +18,11 @@ import java.io.PrintStream;
 
 /** What {@code up} prints when the deployment is ready, for people and for scripts. */
 record Announcement(RedisDeployment deployment, ControlServer server, StateFile state) {
+    /** Returns the command line that applies a command of the tool to this deployment. */
+    String commandLine(String command) {
+        return "clusterjar " + command + (state.name().equals("default") ? "" : " --name " + state.name());
+    }
+
     /** Prints the addresses. The token appears only in the console's URL. */
     void print(PrintStream out, boolean console) {
         deployment.overriddenDirectives().forEach(directive -> out.println("Not applied: " + Text.line(directive)));
@@ -28,16 +33,12 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
         servers.print(out);
         out.println();
         Table hints = connectionHints()
-                .row(
-                        "Control with:",
-                        "clusterjar status" + (state.name().equals("default") ? "" : " --name " + state.name()))
+                .row("Control with:", commandLine("status"))
                 .row("Control API:", server.uri() + " (token in " + state.path() + ")");
         if (console) {
             hints.row("Console:", server.consoleUri().toString());
         }
         hints.print(out);
-        out.println("Press Ctrl-C to stop.");
-        out.flush();
     }
 
     private Table connectionHints() {

@@ -26,14 +26,21 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code up} command: runs a deployment and its control API until it is stopped. */
 @Command(
         name = "up",
         description = {
             "Start a deployment and log its faults, elections and role changes.",
-            "It runs until Ctrl-C or 'clusterjar down'. The other commands find it automatically."
+            "It runs until Ctrl-C or 'clusterjar down'. The other commands find it automatically.",
+            "With '-- COMMAND', it runs until that command exits, and returns its exit code. The command gets"
+                    + " REDIS_URL, REDIS_HOST, REDIS_PORT and REDIS_NODES, and where they apply REDIS_SENTINELS and"
+                    + " REDIS_CA_FILE."
         },
         footer = {
             "",
@@ -41,8 +48,11 @@ import picocli.CommandLine.Option;
             "  clusterjar up --console",
             "  clusterjar up --masters 5 --replicas 2 --server-version valkey-9.1",
             "  clusterjar up --sentinel orders --config-file redis.conf --initial-data dump.rdb",
-            "  clusterjar up --port 0 --name ci --json > deployment.json &"
+            "  clusterjar up --standalone --port 6379 -- mvn verify",
+            "  clusterjar up --port 0 --name ci --detach --json > deployment.json"
         })
+// picocli assigns the annotated fields.
+@SuppressWarnings("NullAway.Init")
 public final class UpCommand implements Callable<Integer> {
     private final Context context;
     private final Consumer<ApiClient> onStart;
@@ -65,6 +75,18 @@ public final class UpCommand implements Callable<Integer> {
             order = 4,
             description = "The name by which other commands select this deployment (default: CLUSTERJAR_NAME).")
     private @Nullable String name;
+
+    @Option(
+            names = "--detach",
+            order = 5,
+            description = "Return when the deployment is ready, and leave it running until 'clusterjar down'.")
+    private boolean detach;
+
+    @Parameters(paramLabel = "COMMAND", description = "After --: a program to run, and its arguments.")
+    private List<String> command = new ArrayList<>();
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private DeploymentOptions shape = new DeploymentOptions();
@@ -103,7 +125,15 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
+        checkCommand(arguments);
         shape.requireSentinelFor("--sentinels", "--sentinel-port");
+        if (detach && !Detacher.isBackground(context)) {
+            return Detacher.start(context, arguments);
+        }
+        ProcessBuilder child = command.isEmpty()
+                ? null
+                : Launch.of(context.environment()).builder(command).inheritIO();
         String chosenName =
                 name != null ? name : context.variable("CLUSTERJAR_NAME").orElse(null);
         StateDirectory states = new StateDirectory(context);
@@ -115,7 +145,10 @@ public final class UpCommand implements Callable<Integer> {
             try (RedisDeployment deployment = startDeployment(chosenName);
                     ControlServer server = startServer(deployment)) {
                 state = states.register(chosenName, server.uri(), server.token());
-                run(deployment, server, state, guard);
+                if (child != null) {
+                    CommandEnvironment.addTo(child.environment(), deployment, server, chosenName);
+                }
+                return run(deployment, server, state, guard, child);
             } finally {
                 // 'down' waits for this, so that the ports are free when it returns.
                 if (state != null) {
@@ -123,25 +156,71 @@ public final class UpCommand implements Callable<Integer> {
                 }
             }
         }
-        return ExitCode.OK;
+    }
+
+    /** Accepts a command only after {@code --}, so that a misplaced word is never run. */
+    private void checkCommand(List<String> arguments) {
+        int delimiter = arguments.indexOf("--");
+        if (command.size() > (delimiter < 0 ? 0 : arguments.size() - delimiter - 1)) {
+            throw new UnmatchedArgumentException(spec.commandLine(), command);
+        }
+        if (delimiter >= 0 && command.isEmpty()) {
+            throw new UsageException("a command must follow --, as in 'clusterjar up -- mvn verify'");
+        }
+        if (detach && !command.isEmpty()) {
+            throw new UsageException("--detach cannot run a command; remove one of them");
+        }
     }
 
     // The watchers and the browser's redirect page only have to be closed.
     @SuppressWarnings("try")
-    private void run(RedisDeployment deployment, ControlServer server, StateFile state, ShutdownGuard guard) {
-        PrintStream log = json ? context.err() : context.out();
+    private int run(
+            RedisDeployment deployment,
+            ControlServer server,
+            StateFile state,
+            ShutdownGuard guard,
+            @Nullable ProcessBuilder child) {
+        PrintStream log = json || child != null ? context.err() : context.out();
         ApiClient api = new ApiClient(server.uri(), server.token());
         onStart.accept(api);
-        Announcement announcement = new Announcement(deployment, server, state);
+        announce(new Announcement(deployment, server, state), log);
+        try (Watchers watchers = new Watchers(context.stop(), server);
+                Browser browser = console && !noOpen ? Browser.open(context, server.consoleUri()) : null) {
+            if (detach) {
+                Detacher.signalReady(context);
+            } else {
+                watchers.logEvents(api, log);
+            }
+            watchers.stopOnRequest(state);
+            if (child == null) {
+                serve(deployment, guard, log);
+                return ExitCode.OK;
+            }
+            ChildProcess running = ChildProcess.start(child);
+            try (running) {
+                var unused = running.process().onExit().thenRun(context.stop()::countDown);
+                serve(deployment, guard, log);
+            }
+            return running.exitCode();
+        }
+    }
+
+    private void announce(Announcement announcement, PrintStream log) {
         announcement.print(log, console);
+        if (detach) {
+            log.println("Run '" + announcement.commandLine("down") + "' to stop.");
+        } else if (command.isEmpty()) {
+            log.println("Press Ctrl-C to stop.");
+        }
+        log.flush();
         if (json) {
             context.out().println(announcement.json());
         }
         context.out().flush();
-        try (Watchers watchers = new Watchers(context.stop(), server);
-                Browser browser = console && !noOpen ? Browser.open(context, server.consoleUri()) : null) {
-            watchers.logEvents(api, log);
-            watchers.stopOnRequest(state);
+    }
+
+    private void serve(RedisDeployment deployment, ShutdownGuard guard, PrintStream log) {
+        try {
             Integer restartSeconds = shape.getRestartSeconds();
             if (restartSeconds != null) {
                 new Supervisor(deployment, restartSeconds, log).watch(context.stop());

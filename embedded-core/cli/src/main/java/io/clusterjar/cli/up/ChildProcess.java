@@ -1,0 +1,84 @@
+package io.clusterjar.cli.up;
+
+import io.clusterjar.cli.support.CommandException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** A process that {@code up} started. Closing it ends the process and its descendants, unless it has exited. */
+final class ChildProcess implements AutoCloseable {
+    /** With the wait after the kill, this leaves the deployment half of the time that a shutdown may take. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    private static final Duration KILL_WAIT = Duration.ofSeconds(5);
+    private static final long POLL_MS = 20;
+
+    private final Process process;
+
+    private ChildProcess(Process process) {
+        this.process = process;
+    }
+
+    static ChildProcess start(ProcessBuilder builder) {
+        try {
+            return new ChildProcess(builder.start());
+        } catch (IOException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    Process process() {
+        return process;
+    }
+
+    /** Returns the exit code of the closed process, or 1 if it has survived being killed. */
+    int exitCode() {
+        return process.isAlive() ? 1 : process.exitValue();
+    }
+
+    @Override
+    public void close() {
+        end(GRACE);
+    }
+
+    /** Asks the processes to terminate, and kills those that are left after the grace period. */
+    void end(Duration grace) {
+        if (!process.isAlive()) {
+            return;
+        }
+        // The descendants of a process cannot be found after its exit.
+        List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));
+        tree.forEach(ProcessHandle::destroy);
+        if (!awaitExit(tree, grace)) {
+            List<ProcessHandle> survivors = withDescendants(tree);
+            survivors.forEach(ProcessHandle::destroyForcibly);
+            awaitExit(survivors, KILL_WAIT);
+        }
+    }
+
+    private static List<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
+        return roots.stream()
+                .filter(ProcessHandle::isAlive)
+                .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
+                .distinct()
+                .toList();
+    }
+
+    private boolean awaitExit(List<ProcessHandle> tree, Duration timeout) {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        try {
+            while (process.isAlive() || tree.stream().anyMatch(ProcessHandle::isAlive)) {
+                if (System.nanoTime() - deadlineNs >= 0) {
+                    return false;
+                }
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}
