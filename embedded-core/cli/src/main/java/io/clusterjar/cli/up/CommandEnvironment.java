@@ -29,7 +29,8 @@ final class CommandEnvironment {
                 "REDIS_PORT", Integer.toString(first.port()),
                 "REDIS_NODES", String.join(",", deployment.addresses()),
                 "REDIS_SENTINELS", SeedAddress.join(",", connection.sentinels()),
-                "REDIS_CA_FILE", deployment.usesTls() ? deployment.tls().caCertificate().toString() : "");
+                "REDIS_CA_FILE",
+                        deployment.usesTls() ? deployment.tls().caCertificate().toString() : "");
         set(environment, "", variables);
         if (name != null) {
             set(environment, name.toUpperCase(Locale.ROOT).replace('-', '_') + "_", variables);

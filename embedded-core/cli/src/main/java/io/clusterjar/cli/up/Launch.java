@@ -96,7 +96,9 @@ record Launch(Map<String, String> environment, boolean windows) {
 
     private Optional<String> variable(String name) {
         return environment.entrySet().stream()
-                .filter(entry -> windows ? entry.getKey().equalsIgnoreCase(name) : entry.getKey().equals(name))
+                .filter(entry -> windows
+                        ? entry.getKey().equalsIgnoreCase(name)
+                        : entry.getKey().equals(name))
                 .map(Map.Entry::getValue)
                 .filter(value -> !value.isEmpty())
                 .findFirst();

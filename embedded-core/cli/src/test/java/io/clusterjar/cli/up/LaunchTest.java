@@ -32,7 +32,8 @@ class LaunchTest {
 
     @Test
     void shouldPassArgumentsUnchangedWhenAShellWouldInterpretThem() throws Exception {
-        List<String> words = List.of("", "a b", "{\"a\": 1}", "\"q\"", "c:\\a b\\", "\\\"", "*", "%PATH%", "$HOME", "a&b");
+        List<String> words =
+                List.of("", "a b", "{\"a\": 1}", "\"q\"", "c:\\a b\\", "\\\"", "*", "%PATH%", "$HOME", "a&b");
 
         assertReceives(Probe.command("arguments"), words);
     }

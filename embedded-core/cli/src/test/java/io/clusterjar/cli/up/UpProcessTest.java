@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -74,6 +75,7 @@ class UpProcessTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldPublishBothDeploymentsWhenTheyAreNested() throws Exception {
         List<String> inner = up("--sentinel", Probe.command("report"));
         ProcessBuilder tool = tool(up("--standalone --tls", inner));
@@ -100,6 +102,7 @@ class UpProcessTest {
     }
 
     @Test
+    @Tag("slow")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
     void shouldEndTheCommandBeforeTheDeploymentWhenUpIsTerminated() throws Exception {
         Process process = start(tool(up("--standalone", Probe.command("parent"))));
