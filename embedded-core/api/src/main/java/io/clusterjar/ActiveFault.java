@@ -87,73 +87,73 @@ public final class ActiveFault implements Fault {
         /**
          * A ring of nodes that each reach a different majority. Its partitions are listed separately.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         RING,
         /**
          * Two groups that reach the other nodes, but not each other. It is listed as a {@link #PARTITION}.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         BRIDGE,
         /**
          * A {@code CLUSTER FAILOVER}, which healing does not undo.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         FAILOVER,
         /**
          * A temporary {@code CONFIG SET}.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         CONFIG,
         /**
          * A slot migration that runs in the background, and completes after it is healed.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         MOVE,
         /**
          * The loss of a replica and its disk. Its crash is listed separately.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         WIPE,
         /**
          * A damaged or missing file of a node that is down. It ends when the node starts.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         DAMAGE_FILE,
         /**
          * The loss of all files of a node that is down. It ends when the node starts.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         LOSE_DISK,
         /**
          * A disk that returns to an earlier state whenever its node stops.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         ROLLBACK_DISK,
         /**
          * The silent loss of the connections that were open when it was injected.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         DROP_OPEN,
         /**
          * A node whose heap has no room for more data.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         FULL_HEAP,
         /**
          * Host names that resolve late or not at all on a machine of an edge site.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         DNS
     }
@@ -214,7 +214,7 @@ public final class ActiveFault implements Fault {
      * except for {@link Kind#CHAOS}, {@link Kind#MIGRATION}, and a request fault that runs Java code or replies with an
      * object that has no text form.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public FaultSpec spec() {
         return entry.value().spec();

@@ -218,7 +218,7 @@ public final class Await {
      * for its thread. At most 1,000 calls can run at once.
      *
      * @throws UnsupportedOperationException in virtual time
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public <T extends @Nullable Object> BlockingCall<T> inBackground(Callable<T> call) {
         return new BlockingCall<>(waiter.start(Objects.requireNonNull(call, "call")), waiter);

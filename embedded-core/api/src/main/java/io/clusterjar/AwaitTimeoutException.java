@@ -13,7 +13,7 @@ public final class AwaitTimeoutException extends ClusterjarException {
     /**
      * Creates an exception with a message.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public AwaitTimeoutException(@Nullable String message) {
         super(message);
@@ -22,7 +22,7 @@ public final class AwaitTimeoutException extends ClusterjarException {
     /**
      * Creates an exception with a message and an optional cause.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public AwaitTimeoutException(@Nullable String message, @Nullable Throwable cause) {
         super(message, cause);

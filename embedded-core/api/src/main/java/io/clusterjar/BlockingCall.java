@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A call that {@link Await#inBackground} has started. Thread-safe.
  *
  * @param <T> the type of the result
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class BlockingCall<T extends @Nullable Object> {
     private final BackgroundCall<T> call;

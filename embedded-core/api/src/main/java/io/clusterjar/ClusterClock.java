@@ -40,7 +40,7 @@ public interface ClusterClock {
     /**
      * Returns a clock in UTC that shows {@link #now()}, with millisecond precision. Pass it to the code under test.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     default Clock asJavaClock() {
         InstantSource source = this::now;
@@ -75,7 +75,7 @@ public interface ClusterClock {
      * @throws IllegalArgumentException if {@code resources} has another type
      * @throws IllegalStateException if Lettuce is older than 6.3.2
      * @throws UnsupportedOperationException in virtual time
-     * @since 0.2.0
+     * @since 0.1.0
      */
     default <R> R lettuceResources(R resources) {
         throw new UnsupportedOperationException(getClass().getName() + " is not the clock of a deployment");

@@ -71,7 +71,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * Starts the deployment in real time, on TCP ports. On return, it is ready for clients.
      *
      * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public abstract RedisDeployment start();
 
@@ -79,7 +79,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * Starts the deployment in virtual time on the calling thread, without sockets or threads.
      *
      * @param seed the seed for all randomness; it overrides {@link #seed}
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public abstract RedisDeployment startStepped(long seed);
 
@@ -97,7 +97,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * The default is none. {@link #spec()} and the start throw {@link IllegalArgumentException} if a module's artifact
      * is missing.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public B modules(RedisModule... modules) {
         for (RedisModule module : Objects.requireNonNull(modules, "modules")) {
@@ -377,7 +377,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * not see it go back. The default is the value of the property {@code clusterjar.keep-clock-on-reset}, or else
      * false.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public B keepClockOnReset(boolean enabled) {
         keepClockOnReset = enabled;

@@ -13,7 +13,7 @@ public final class DeploymentClosedException extends ClusterjarException {
     /**
      * Creates an exception with a message.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public DeploymentClosedException(@Nullable String message) {
         super(message);

@@ -90,7 +90,7 @@ public final class DeploymentSpec {
     /**
      * Returns the number of replicas of each master.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public int replicas() {
         return shape.replicasPerMaster();
@@ -101,7 +101,7 @@ public final class DeploymentSpec {
      *
      * @deprecated Use {@link #replicas}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     public int replicasPerMaster() {
         return replicas();
     }

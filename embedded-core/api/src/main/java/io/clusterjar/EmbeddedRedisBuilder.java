@@ -79,7 +79,7 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
     /**
      * Enables {@link #managedFailover(Duration)}, and sets what happens to the connections to a replaced master.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EmbeddedRedisBuilder managedFailover(Duration detectionTime, OldConnections oldConnections) {
         this.oldConnections = Objects.requireNonNull(oldConnections, "oldConnections");

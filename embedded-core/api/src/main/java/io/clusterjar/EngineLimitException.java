@@ -14,7 +14,7 @@ public final class EngineLimitException extends ClusterjarException {
     /**
      * Creates an exception with a message.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EngineLimitException(@Nullable String message) {
         super(message);

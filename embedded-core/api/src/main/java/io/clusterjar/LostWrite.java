@@ -122,7 +122,7 @@ public final class LostWrite {
      * with a tolerance of 2s. A loss that is not permitted points to a server bug or to an unsafe administrative
      * command.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public boolean isPermitted() {
         return loss.permitted();
@@ -132,7 +132,7 @@ public final class LostWrite {
      * Returns why the loss is or is not {@linkplain #isPermitted permitted}, as a clause such as
      * {@code node-6 took over before it had received the write}.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public String explanation() {
         return loss.explanation();

@@ -4,7 +4,7 @@ package io.clusterjar;
  * What happens to the connections to a master that a managed failover replaces. See
  * {@link EmbeddedRedisBuilder#managedFailover(java.time.Duration, OldConnections)}.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public enum OldConnections {
     /** They stay open, and every write gets {@code READONLY}, as on Redis itself. */

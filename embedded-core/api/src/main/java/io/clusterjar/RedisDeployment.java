@@ -218,7 +218,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *       {@code redis-sentinel://host:port,host:port#name}. That syntax has no place for the sentinels' password.
      * </ul>
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public String uri() {
         return internal.topology().uri();
@@ -319,7 +319,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *
      * @param query a query that uses the methods of nodes and the deployment; it must not block or use a client,
      *     which would never receive a reply
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public <T extends @Nullable Object> T queryAtomically(Supplier<T> query) {
         Objects.requireNonNull(query, "query");
@@ -331,7 +331,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *
      * @deprecated Use {@link #queryAtomically}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     public <T extends @Nullable Object> T atOneMoment(Supplier<T> question) {
         return queryAtomically(Objects.requireNonNull(question, "question"));
     }
@@ -418,7 +418,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *
      * @throws IllegalArgumentException if a selector matches nothing, or the kind is {@code CHAOS} or {@code MIGRATION}
      * @throws ClusterjarException if the fault does not apply to this deployment or to the nodes' current state
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public Fault inject(FaultSpec fault) {
         FaultValue value = FaultValue.of(Objects.requireNonNull(fault, "fault"));
@@ -573,7 +573,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * dump.rdb.commands}. Replay it after the load with {@code redis-cli < dump.rdb.commands}. It is empty if there are
      * none, and is replaced just before the RDB.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public void exportPortableData(Path file) {
         DataExport.write(internal, file, true);

@@ -11,7 +11,7 @@ package io.clusterjar;
  * <p>A module works with every {@link ServerVersion}, and always replies as that of Redis 8 does. Properties and flags
  * name it in any case, such as {@code json}. Later versions may add constants.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public enum RedisModule {
     /** The {@code JSON.*} commands, from the artifact {@code io.clusterjar:clusterjar-json}. */

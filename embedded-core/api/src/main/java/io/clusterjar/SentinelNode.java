@@ -39,7 +39,7 @@ public final class SentinelNode extends ServerNode {
      * monitor that name, or reports a node outside this deployment.
      *
      * @param master the master name
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public Optional<ClusterNode> masterNamed(String master) {
         return server().sentinel()
@@ -52,7 +52,7 @@ public final class SentinelNode extends ServerNode {
      *
      * @deprecated Use {@link #masterNamed}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     public Optional<ClusterNode> masterOf(String master) {
         return masterNamed(master);
     }
@@ -71,7 +71,7 @@ public final class SentinelNode extends ServerNode {
      * Returns true if this sentinel marks the node as objectively down (ODOWN). During a failover this is still the old
      * master, while {@link #masterNamed} already returns the promoted replica.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public boolean seesFailed(ClusterNode node) {
         return server().sentinel().seesFailed(requireIn(deployment(), "node", node));

@@ -14,7 +14,7 @@ public final class StartFailedException extends ClusterjarException {
     /**
      * Creates an exception with a message and an optional cause.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public StartFailedException(@Nullable String message, @Nullable Throwable cause) {
         super(message, cause);

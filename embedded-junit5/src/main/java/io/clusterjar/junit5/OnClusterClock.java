@@ -20,7 +20,7 @@ import java.lang.annotation.Target;
  * <p>The client has Lettuce's default timeout of 60 seconds. To change it for a cluster, build your own client.
  * A {@code Clock} parameter without this annotation is left to other extensions.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)

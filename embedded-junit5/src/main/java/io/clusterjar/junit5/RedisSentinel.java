@@ -100,7 +100,7 @@ public @interface RedisSentinel {
     /**
      * The modules that every Redis node loads. Each needs its artifact on the class path. The default is none.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     RedisModule[] modules() default {};
 

@@ -170,7 +170,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         /**
          * Loads modules on every Redis node. Each needs its artifact on the class path.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         public S modules(RedisModule... modules) {
             RedisModule[] copy = Objects.requireNonNull(modules, "modules").clone();

@@ -14,7 +14,7 @@ public enum ClientDefaults {
      *
      * @deprecated Use {@link #FAST_FAILOVER}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     GENTLE,
 
     /**
@@ -30,7 +30,7 @@ public enum ClientDefaults {
      * <p>Lettuce then refreshes the topology every second of real time, and resends the commands queued for a crashed
      * master to its successor. The application's own Lettuce customizers run later and can override this.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     FAST_FAILOVER
 }

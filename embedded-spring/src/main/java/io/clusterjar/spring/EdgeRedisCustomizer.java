@@ -7,7 +7,7 @@ import io.clusterjar.edge.EdgeRedisBuilder;
  * Customizers run in their {@code @Order}. They are created before the machine, so they cannot depend on it or on a
  * Redis client.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 @FunctionalInterface
 public interface EdgeRedisCustomizer {

@@ -17,7 +17,7 @@ package io.clusterjar.agent;
  * <p>A Spring Boot application does not implement this interface. Pass its {@code @SpringBootApplication} class to
  * {@link SimulatedApplication} or {@link ApplicationWorkload}.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public interface Application {
     /**

@@ -39,7 +39,7 @@ import io.clusterjar.simulation.Workload;
  *
  * <p>Do not implement or extend this interface. Later versions may add methods.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public interface ApplicationWorkload extends Workload {
     /** The largest number of instances. */
@@ -95,7 +95,7 @@ public interface ApplicationWorkload extends Workload {
      * instances in turn. A plain {@link Application} can listen without this option.
      *
      * @throws IllegalArgumentException if it is enabled for a plain {@link Application}
-     * @since 0.2.0
+     * @since 0.1.0
      */
     default ApplicationWorkload webServer(boolean enabled) {
         throw new UnsupportedOperationException("webServer needs a workload from ApplicationWorkload.of");
@@ -109,7 +109,7 @@ public interface ApplicationWorkload extends Workload {
      * @param name the host name of the service. With {@code worker}, its instances are {@code worker-1} and so on.
      * @param service a workload without a scenario or services
      * @throws IllegalArgumentException if the name is taken or is no lower-case host name without dots
-     * @since 0.2.0
+     * @since 0.1.0
      */
     default ApplicationWorkload service(String name, ApplicationWorkload service) {
         throw new UnsupportedOperationException("service needs a workload from ApplicationWorkload.of");

@@ -3,7 +3,7 @@ package io.clusterjar.agent;
 /**
  * The kind of Redis deployment that a simulated application uses.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public enum DeploymentType {
     /** A Redis Cluster. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Do not implement or extend this interface. Later versions may add methods.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public interface Instance {
     /** Returns the name: {@code app-1}, {@code app-2} and so on. URLs, fault plans and the timeline use it. */

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <p>Do not implement or extend this interface. Later versions may add methods.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public interface Instances {
     /** Returns all instances of the main application in order, including those that are down. */

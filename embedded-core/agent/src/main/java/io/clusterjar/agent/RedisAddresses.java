@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * <p>Do not implement or extend this interface. Later versions may add methods.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public interface RedisAddresses {
     /** Returns the kind of deployment. */

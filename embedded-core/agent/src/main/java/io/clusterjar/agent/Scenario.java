@@ -7,7 +7,7 @@ package io.clusterjar.agent;
  * <p>A scenario runs in virtual time and may block. It has its own threads, static fields and network endpoint, which
  * no generated fault affects.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public interface Scenario {
     /**

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * refused: {@code @BeforeAll} methods, constructor parameters, and fields that an extension injects, unless the value
  * is of a JDK or JUnit type.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -85,14 +85,14 @@ public @interface SimulatedApplication {
      * Whether Spring Boot starts its web server, which the test reaches at {@code http://app:8080}.
      *
      * @see ApplicationWorkload#webServer
-     * @since 0.2.0
+     * @since 0.1.0
      */
     boolean webServer() default false;
 
     /**
      * Further applications that run beside this one; at most 16.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     SimulatedService[] services() default {};
 
@@ -143,7 +143,7 @@ public @interface SimulatedApplication {
     /**
      * The modules that every Redis node loads. Each needs its artifact on the class path. The default is none.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     RedisModule[] modules() default {};
 

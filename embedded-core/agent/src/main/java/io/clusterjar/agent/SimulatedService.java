@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * @see ApplicationWorkload#service
- * @since 0.2.0
+ * @since 0.1.0
  */
 @Target({})
 @Retention(RetentionPolicy.RUNTIME)

@@ -125,7 +125,7 @@ public final class Invariants {
      * @return the invariant
      * @deprecated Use {@link #replicasRankByOffset}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     public static Invariant freshestStandsFirst() {
         return replicasRankByOffset();
     }
@@ -134,7 +134,7 @@ public final class Invariants {
      * {@return the invariant that a replica ranks itself behind the replicas that it knows to have a higher offset} Its
      * name in reports is {@code freshest-stands-first}.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public static Invariant replicasRankByOffset() {
         return new Named(ElectionInvariants.Rank.NAME, ElectionInvariants.Rank::new);

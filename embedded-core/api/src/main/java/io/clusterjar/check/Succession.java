@@ -100,7 +100,7 @@ public record Succession(
      * @return the modified copy
      * @deprecated Use {@link #asManual}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     public Succession orderedByHand() {
         return asManual();
     }
@@ -108,7 +108,7 @@ public record Succession(
     /**
      * {@return a copy that is marked as a manual failover, as by {@code CLUSTER FAILOVER}}
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public Succession asManual() {
         return new Succession(atNs, master, successor, offsetBytes, history, stoodStill, true);
@@ -117,7 +117,7 @@ public record Succession(
     /**
      * {@return how long the master was paused around the event} This is the component {@code stoodStill}.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public Duration pause() {
         return stoodStill;
@@ -126,7 +126,7 @@ public record Succession(
     /**
      * {@return true for a manual failover} This is the component {@code byHand}.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public boolean isManual() {
         return byHand;
@@ -138,7 +138,7 @@ public record Succession(
      * @return the pause
      * @deprecated Use {@link #pause}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     @Override
     public Duration stoodStill() {
         return stoodStill;
@@ -150,7 +150,7 @@ public record Succession(
      * @return true for a manual failover
      * @deprecated Use {@link #isManual}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     @Override
     public boolean byHand() {
         return byHand;

@@ -11,7 +11,7 @@ import java.util.Objects;
  * {@code cluster-fail}, {@code became-replica}, {@code slots-moved}, {@code election-scheduled},
  * {@code election-started}, {@code election-barred}, {@code elected}, {@code vote-granted},
  * {@code vote-denied-<reason>} (such as {@code vote-denied-stale-epoch}) and {@code manual-failover}. Each fault that
- * takes effect reports {@code fault-<name>}, such as {@code fault-isolate}, and also its name in release 0.1.0, such as
+ * takes effect reports {@code fault-<name>}, such as {@code fault-isolate}, and also its old name, such as
  * {@code fault-cut}. Workloads report their own events with {@link Run#reached}.
  *
  * @param name lower-case letters and digits, separated by hyphens

@@ -40,7 +40,7 @@ public record Shrunk(SeedResult before, SeedResult after, Simulation simulation,
     /**
      * Returns a sentence that states how shrinking reduced the masters and replicas, or empty if it kept them.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public Optional<String> deploymentChange() {
         String from = deployment(before);

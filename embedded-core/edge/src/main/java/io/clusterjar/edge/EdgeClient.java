@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>ACL rules and {@code rename-command} do not apply on this machine. On other machines, the client authenticates with
  * this machine's password, or else with {@code masteruser} and {@code masterauth}, and uses the nodes' certificate.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class EdgeClient {
     private final SessionPool sessions;
@@ -86,7 +86,7 @@ public final class EdgeClient {
      * With {@code replicas(2)}, writes are confirmed while one machine is away. With {@code replicas(1)}, they are not.
      *
      * @throws IllegalArgumentException if combined with {@link #waitingForReplicas}
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EdgeClient waitingForMajority() {
         return new EdgeClient(sessions, options.withMajority());
@@ -105,7 +105,7 @@ public final class EdgeClient {
      * command throws {@link OutboxFullException}, and has changed nothing.
      *
      * @param event as for {@link Outbox#add}
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EdgeClient withEvent(Map<String, String> event) {
         List<byte[]> fields = Outbox.fields(event, Bytes::utf8);

@@ -6,7 +6,7 @@ import java.util.Objects;
 /**
  * Changes the machines of a running cluster from a process that is not one of them.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class EdgeCluster {
     private EdgeCluster() {}

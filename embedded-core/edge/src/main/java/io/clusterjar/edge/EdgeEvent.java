@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param type the kind of change
  * @param level {@code INFO} or {@code WARNING}
  * @param message a description for operators; its wording can change between versions
- * @since 0.2.0
+ * @since 0.1.0
  */
 public record EdgeEvent(Instant time, String machine, Optional<String> node, Type type, Level level, String message) {
     /** The kinds of event. Later versions may add constants. */
@@ -57,7 +57,7 @@ public record EdgeEvent(Instant time, String machine, Optional<String> node, Typ
          * The wall clock has been set forward or back by more than a second. That moves the expiry of keys, but no
          * timeout.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         CLOCK_STEPPED,
         /** A node has found a damaged or missing file, has set all its files aside, and has started empty. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The health of a machine at one moment. Immutable. Applications do not implement this interface.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public interface EdgeHealth {
     /** Returns false if the machine does not recover by itself, so that the process should be restarted. */

@@ -16,7 +16,7 @@ import java.util.function.DoubleSupplier;
  * <p>The gauges are tagged with {@code machine}, and those of a node also with {@code node}, so instances that share a
  * registry need different names. {@link EdgeRedis#close()} removes the gauges from the registry.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 @SuppressWarnings("exports") // Micrometer is optional, so the module does not require it transitively
 public final class EdgeMetrics implements MeterBinder {

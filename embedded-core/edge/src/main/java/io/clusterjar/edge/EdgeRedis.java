@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class EdgeRedis implements AutoCloseable {
     private final Machine machine;
@@ -98,7 +98,7 @@ public final class EdgeRedis implements AutoCloseable {
      * shop.rdb.commands}. Replay it after the load with {@code redis-cli < shop.rdb.commands}. It is empty if there are
      * none, and is replaced just before the RDB. Every node needs room for its snapshot in its directory.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public void backupPortable(Path file) {
         Backup.write(machine, Objects.requireNonNull(file, "file"), target -> writeBackup(target, true));
@@ -168,7 +168,7 @@ public final class EdgeRedis implements AutoCloseable {
      *
      * @throws io.clusterjar.ClusterjarException if a slot is still not served after two minutes
      * @throws IllegalStateException if this machine has no peers
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public void acceptDataLoss() {
         member("acceptDataLoss").acceptDataLoss();

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The options of an {@link EdgeRedis}. An option overrides the same directive in a configuration file. System
  * properties and environment variables have no effect. Not thread-safe.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class EdgeRedisBuilder {
     /**
@@ -133,7 +133,7 @@ public final class EdgeRedisBuilder {
      * writes: {@code machine.crt}, {@code machine.key} and {@code ca.crt}. Every connection needs a certificate of that
      * CA.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EdgeRedisBuilder tls(Path directory) {
         tls = TlsFiles.in(Objects.requireNonNull(directory, "directory"));
@@ -150,7 +150,7 @@ public final class EdgeRedisBuilder {
      * Loads modules, in addition to those of earlier calls. Each needs its artifact on the class path. A replica and
      * the machines of a cluster need the same modules as the servers whose data they receive.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EdgeRedisBuilder modules(RedisModule... modules) {
         this.modules.addAll(List.of(Objects.requireNonNull(modules, "modules")));
@@ -233,7 +233,7 @@ public final class EdgeRedisBuilder {
      * Writes a {@linkplain EdgeRedis#backup backup} into a directory at an interval, and deletes all but the newest.
      *
      * @param keep the number of backups to keep
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EdgeRedisBuilder backups(Path directory, Duration interval, int keep) {
         backups = new BackupSchedule(directory, interval, keep);
@@ -267,7 +267,7 @@ public final class EdgeRedisBuilder {
      * is read-only. It opens before the data is loaded, and is independent of {@link #bind}. By default there is none.
      *
      * @param host the address to listen on, such as {@code 127.0.0.1}, or {@code 0.0.0.0} for all
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EdgeRedisBuilder http(String host, int port) {
         operator.http(host, port);
@@ -278,7 +278,7 @@ public final class EdgeRedisBuilder {
      * Sets whether a shutdown hook closes the machine when the JVM exits. The default is true. Turn it off to finish
      * open requests first, and then call {@link EdgeRedis#close()}. An exit without that call is like a crash.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public EdgeRedisBuilder shutdownHook(boolean enabled) {
         operator.shutdownHook(enabled);

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  * {@code http}, {@code backups} and {@code chronicle} do not apply. A node that crashes stays down until the test
  * restarts it. Only an outbox uses the directory, in a subdirectory for each machine.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class EdgeSite implements AutoCloseable {
     private final EdgeRedisBuilder options;

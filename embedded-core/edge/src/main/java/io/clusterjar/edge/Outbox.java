@@ -40,7 +40,7 @@ import java.util.function.Function;
  *       Images of the disk alone are safe.
  * </ul>
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class Outbox {
     private final OutboxService service;

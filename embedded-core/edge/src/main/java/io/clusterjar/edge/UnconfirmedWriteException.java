@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * requested replicas or fsync did not acknowledge it in time. The client does not repeat such a command. Repeat it only
  * if it is idempotent.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class UnconfirmedWriteException extends ClusterjarException {
     private static final long serialVersionUID = 1L;

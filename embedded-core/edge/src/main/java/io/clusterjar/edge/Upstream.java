@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Upstream central = Upstream.at("central.example.com", 6379).password(password).tls(Path.of("ca.crt"));
  * }</pre>
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class Upstream {
     private static final int MAX_PORT = 65535;
@@ -92,7 +92,7 @@ public final class Upstream {
      *
      * <p>It needs TLS. Otherwise the method that receives this instance throws {@link IllegalArgumentException}.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     public Upstream checkingHostName() {
         return new Upstream(plain, tls, true);

@@ -47,7 +47,7 @@ import org.junit.runners.model.Statement;
  * one at a time, and each waits at most 10 minutes for its turn.
  *
  * @param <D> the type of the deployment
- * @since 0.2.0
+ * @since 0.1.0
  */
 public final class RedisRule<D extends RedisDeployment> implements TestRule {
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);

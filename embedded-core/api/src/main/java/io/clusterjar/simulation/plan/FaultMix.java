@@ -97,50 +97,50 @@ public final class FaultMix implements FaultSource {
         /**
          * Pauses an application instance for 1 s to 2 min, which can outlast the lease of a lock.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         APP_PAUSE(6),
         /**
          * Kills an application instance, and restarts it after 1 s to 30 s.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         APP_CRASH(4),
         /**
          * Offsets the wall clock of an application instance by up to a minute.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         APP_SKEW(2),
         /**
          * Partitions an application instance from some or all servers, or adds latency or loss to its links.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         APP_NETWORK(6),
         /**
          * Stalls the replies to an application instance, or closes its connection after a write has executed.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         APP_REPLY(6),
         /**
          * Restarts a cluster node at a new address, which it keeps after healing. An application must refresh its
          * topology to find it. Occurs at most once per plan, and only with application instances and several masters.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         APP_TOPOLOGY(3),
         /**
          * Makes the SQL database slow or unreachable, for one application instance or for all. Off by default.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         APP_DATABASE(0),
         /**
          * Closes an instance's database connection after a commit has succeeded, before its reply. Off by default.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         APP_COMMIT(0);
 

@@ -139,7 +139,7 @@ public final class FaultPlan implements FaultSource {
     }
 
     /**
-     * Returns the steps as a replay line contains them: separated by semicolons, and in the spelling of release 0.1.0
+     * Returns the steps as a replay line contains them: separated by semicolons, and in the old spelling
      * where it can express them. {@link #toString} returns the current spelling.
      */
     public String inOneLine() {

@@ -58,10 +58,10 @@ public sealed interface FaultSpec
                 Restart,
                 Order {
     /**
-     * Parses the text form, without the times of a step. The spelling of release 0.1.0 is also accepted.
+     * Parses the text form, without the times of a step. The old spelling is also accepted.
      *
      * @throws IllegalArgumentException if the text is malformed
-     * @since 0.2.0
+     * @since 0.1.0
      */
     static FaultSpec parse(String text) {
         return FaultSyntax.parse(Objects.requireNonNull(text, "text")).spec();
@@ -73,7 +73,7 @@ public sealed interface FaultSpec
      * @param arguments by parameter name; each has a type that {@link #arguments} lists, or is a string such as
      *     {@code "200ms"} or {@code "node-1,node-2"}
      * @throws IllegalArgumentException if an argument is invalid, unknown or missing
-     * @since 0.2.0
+     * @since 0.1.0
      */
     static FaultSpec of(ActiveFault.Kind kind, Map<String, ?> arguments) {
         FaultValue value =
@@ -84,7 +84,7 @@ public sealed interface FaultSpec
     /**
      * Returns the kind.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     default ActiveFault.Kind faultKind() {
         return ReleasedRecords.valueOf(this).kind();
@@ -94,7 +94,7 @@ public sealed interface FaultSpec
      * Returns the arguments by parameter name, including defaults. Each is a {@link Selector}, {@link Duration},
      * {@code Long}, {@code Double}, {@code Boolean}, {@code String} or enum constant, or a {@code List} of those.
      *
-     * @since 0.2.0
+     * @since 0.1.0
      */
     default Map<String, Object> arguments() {
         return ReleasedRecords.valueOf(this).arguments();
@@ -119,11 +119,11 @@ public sealed interface FaultSpec
     }
 
     /**
-     * Returns the first word of the text form of release 0.1.0, such as {@code slow}.
+     * Returns the first word of the old spelling, such as {@code slow}.
      *
      * @deprecated Use {@link #faultKind}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     default String verb() {
         return LegacySyntax.verb(FaultValue.of(this));
     }
@@ -133,7 +133,7 @@ public sealed interface FaultSpec
      *
      * @deprecated Use {@link FaultPlan#check(Topology)}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     default Optional<String> trouble(Topology topology) {
         return TopologyCheck.problem(FaultValue.of(this), topology);
     }
@@ -155,7 +155,7 @@ public sealed interface FaultSpec
      * @param mode the behaviour of the cut connections
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record Partition(Selector a, Selector b, Set<Plane> planes, boolean oneWay, CutMode mode) implements FaultSpec {
         /** Validates the sides and copies the planes. */
         public Partition {
@@ -184,7 +184,7 @@ public sealed interface FaultSpec
      * @param nodes the nodes on the ring; fewer than four have no effect
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record MajoritiesRing(Selector nodes) implements FaultSpec {
         /** Validates that the selector contains only nodes. */
         public MajoritiesRing {
@@ -205,7 +205,7 @@ public sealed interface FaultSpec
      * @param b the second group
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record Bridge(Selector a, Selector b) implements FaultSpec {
         /** Validates the sides. */
         public Bridge {
@@ -229,7 +229,7 @@ public sealed interface FaultSpec
      * @param weakness the kind of degradation
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record WeakLink(Selector a, Selector b, Set<Plane> planes, Weakness weakness) implements FaultSpec {
         /** Validates the sides and copies the planes. */
         public WeakLink {
@@ -259,7 +259,7 @@ public sealed interface FaultSpec
      * @param mode the kind of crash; after {@link CrashMode#POWER_LOSS}, peers get no response until the restart
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record Crash(Selector nodes, CrashMode mode) implements FaultSpec {
         /** Validates that the selector contains only nodes and application instances. */
         public Crash {
@@ -280,7 +280,7 @@ public sealed interface FaultSpec
      * @param nodes the nodes to pause
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record Pause(Selector nodes) implements FaultSpec {
         /** Validates that the selector contains only nodes and application instances. */
         public Pause {
@@ -301,7 +301,7 @@ public sealed interface FaultSpec
      * @param difference the offset; negative sets the clock back
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record Skew(Selector nodes, Duration difference) implements FaultSpec {
         /** Validates the arguments and truncates the offset to milliseconds. */
         public Skew {
@@ -325,7 +325,7 @@ public sealed interface FaultSpec
      * @param rate node seconds per second; greater than 0 and at most 100
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record Drift(Selector nodes, double rate) implements FaultSpec {
         /** Validates the selector and the rate. */
         public Drift {
@@ -349,7 +349,7 @@ public sealed interface FaultSpec
      * @param action the action applied to matching messages
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record Messages(Set<BusMessageType> types, Selector from, Selector to, Action action) implements FaultSpec {
         /** The action applied to a matching message. */
         public enum Action {
@@ -386,7 +386,7 @@ public sealed interface FaultSpec
      * @param delay the fsync latency: 1 ms or more for {@link Kind#SLOW}, otherwise zero
      * @deprecated Use {@link #parse} or {@link #of}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     record DiskTrouble(Selector nodes, Kind kind, Duration delay) implements FaultSpec {
         /** The kind of disk failure. */
         public enum Kind {

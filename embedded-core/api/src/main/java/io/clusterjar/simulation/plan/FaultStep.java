@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /**
  * One step of a fault plan. The text form is {@code @<start>+<length> <fault>}, such as
- * {@code @5s+30s isolate node-1}. With a fault of release 0.1.0 under its old name, a time without a unit is in
+ * {@code @5s+30s isolate node-1}. With a fault under its old name, a time without a unit is in
  * milliseconds. Other faults require units.
  *
  * @param at the start time, relative to the start of the run; zero to 50 years
@@ -64,7 +64,7 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
         return Durations.parse(name, LegacySyntax.withUnit(text, "ms"));
     }
 
-    /** Returns the text in replay lines and hashes: that of release 0.1.0, if that release has the fault. */
+    /** Returns the text in replay lines and hashes: the old spelling, if the fault has one. */
     String stableText() {
         if (fault instanceof GeneralSpec) {
             return toString();

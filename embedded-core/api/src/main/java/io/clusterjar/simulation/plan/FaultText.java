@@ -6,7 +6,7 @@ package io.clusterjar.simulation.plan;
  * @deprecated Use {@link FaultSpec#parse}.
  * @since 0.1.0
  */
-@Deprecated(since = "0.2.0")
+@Deprecated(since = "0.1.0")
 public final class FaultText {
     private FaultText() {}
 

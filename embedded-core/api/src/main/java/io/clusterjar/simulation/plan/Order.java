@@ -11,7 +11,7 @@ import java.util.Objects;
  * @deprecated Use {@link FaultSpec#parse} or {@link FaultSpec#of}.
  * @since 0.1.0
  */
-@Deprecated(since = "0.2.0")
+@Deprecated(since = "0.1.0")
 public sealed interface Order extends FaultSpec {
     /**
      * A manual failover with {@code CLUSTER FAILOVER}. Healing does not undo it. Redis may reject or abort it.

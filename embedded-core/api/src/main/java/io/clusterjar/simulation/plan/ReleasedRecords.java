@@ -20,7 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between {@link FaultValue} and the deprecated records of release 0.1.0. A fault that fits a record is handed
+ * Converts between {@link FaultValue} and the deprecated records. A fault that fits a record is handed
  * to users as that record, so that {@code instanceof} and {@code equals} work as they did. This class is frozen: a new
  * kind of fault or a new parameter needs no change here.
  */

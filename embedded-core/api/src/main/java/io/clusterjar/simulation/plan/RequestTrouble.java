@@ -23,7 +23,7 @@ import java.util.Objects;
  * @deprecated Use {@link FaultSpec#parse} or {@link FaultSpec#of}.
  * @since 0.1.0
  */
-@Deprecated(since = "0.2.0")
+@Deprecated(since = "0.1.0")
 public record RequestTrouble(Selector nodes, String command, String key, long nth, Happening what)
         implements FaultSpec {
     /** Validates the arguments. */

@@ -15,7 +15,7 @@ import java.util.Objects;
  * @deprecated Use {@link FaultSpec#parse} or {@link FaultSpec#of}.
  * @since 0.1.0
  */
-@Deprecated(since = "0.2.0")
+@Deprecated(since = "0.1.0")
 public sealed interface Restart extends FaultSpec permits Restart.Relocate, Restart.Reassign, Restart.Loading {
     /**
      * A restart at a new address, as by {@link ServerNode#restartAtNewAddress(OldAddress)}. The nodes return to their

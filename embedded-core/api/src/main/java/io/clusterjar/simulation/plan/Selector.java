@@ -49,7 +49,7 @@ public sealed interface Selector {
      *
      * @deprecated Use {@link FaultPlan#check(Topology)}.
      */
-    @Deprecated(since = "0.2.0")
+    @Deprecated(since = "0.1.0")
     default Optional<String> trouble(Topology topology) {
         return TopologyCheck.problem(this, topology);
     }
@@ -245,7 +245,7 @@ public sealed interface Selector {
      * A proxy selected by name.
      *
      * @param name such as {@code twemproxy-1} or {@code predixy-2}
-     * @since 0.2.0
+     * @since 0.1.0
      */
     record Proxy(String name) implements Selector {
         /** Validates the name. */
@@ -344,14 +344,14 @@ public sealed interface Selector {
         /**
          * Every client, with or without a view. Valid only as a side of a link.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         CLIENTS,
         /**
          * The SQL database of a simulated application. Valid as a side of a link and as the target of a request fault.
          * No other selector includes it, not even {@link #REST}.
          *
-         * @since 0.2.0
+         * @since 0.1.0
          */
         DATABASE;
 

@@ -15,12 +15,12 @@ import java.util.Objects;
  * @deprecated Use {@link FaultSpec#parse} or {@link FaultSpec#of}.
  * @since 0.1.0
  */
-@Deprecated(since = "0.2.0")
+@Deprecated(since = "0.1.0")
 public sealed interface Weakness {
     /** Applies the degradation to a link. Closing the result removes it. */
     Fault apply(Network.Link link);
 
-    /** Returns the first word of the fault's text form in release 0.1.0, such as {@code slow}. */
+    /** Returns the first word of the fault's old spelling, such as {@code slow}. */
     default String verb() {
         return LegacySyntax.verb(ReleasedRecords.valueOf(this));
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The spelling of release 0.1.0, with other verbs and without units. Plans may still use it, and replay lines and plan
+ * The old spelling, with other verbs and without units. Plans may still use it, and replay lines and plan
  * hashes contain it. It is frozen: a new kind of fault or a new parameter needs no change here.
  */
 public final class LegacySyntax {
@@ -161,7 +161,7 @@ public final class LegacySyntax {
         };
     }
 
-    /** Formats a fault that release 0.1.0 can express. */
+    /** Formats a fault that the old spelling can express. */
     public static String format(FaultValue fault) {
         String targets = fault.selectors().stream().map(side -> " " + side).collect(Collectors.joining());
         String planes = ifSet(fault, "planes", "planes");

@@ -22,7 +22,7 @@ public final class MixNames {
         };
     }
 
-    /** Returns the text form of a mix with these names. {@link FaultMix#toString} keeps those of release 0.1.0. */
+    /** Returns the text form of a mix with these names. {@link FaultMix#toString} keeps the old ones. */
     public static String format(FaultMix mix) {
         String text = mix.toString();
         for (Kind kind : Kind.values()) {
