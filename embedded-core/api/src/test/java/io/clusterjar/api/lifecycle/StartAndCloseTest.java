@@ -17,7 +17,10 @@ import io.clusterjar.NodeState;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.port.net.Ports;
 import io.clusterjar.testing.RespClient;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +57,7 @@ class StartAndCloseTest {
                 bad("use port(..)", builder -> builder.config("port", "7000")),
                 bad("use EmbeddedCluster", builder -> builder.config("Cluster-Enabled", "no")),
                 bad("use password(..)", builder -> builder.config("requirepass", "x")
+                        .config("masteruser", "replicator")
                         .start()),
                 bad("port=60000 is too high", builder -> builder.port(60000).start()),
                 bad("cluster-port=17000 cannot be shared by 3 nodes", builder -> builder.config("cluster-port", "17000")
@@ -275,6 +279,18 @@ class StartAndCloseTest {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> cluster.masterOfSlot(16_384))
                     .withMessageContaining("16383");
+        }
+    }
+
+    @Test
+    void shouldAddANodeOnAFreePortWhenTheNextPortIsInUse() throws IOException {
+        int first = Ports.freeRange(2);
+        try (EmbeddedCluster cluster =
+                EmbeddedCluster.builder().masters(1).port(first).start()) {
+            try (ServerSocket next = new ServerSocket(first + 1, 1, InetAddress.getByName("127.0.0.1"))) {
+                assertThat(cluster.addMaster().port()).isNotEqualTo(next.getLocalPort());
+            }
+            assertThat(cluster.addMaster().port()).isEqualTo(first + 1);
         }
     }
 }
