@@ -128,6 +128,26 @@ class ResetTest {
     }
 
     @Test
+    void shouldDiscardDelayedRequestWhenResetFollowsInTheSameMillisecond() throws IOException {
+        try (var redis = EmbeddedRedis.builder().start()) {
+            for (int round = 0; round < 100; round++) {
+                try (RespClient client = client(redis.port())) {
+                    redis.when(command("INCR")).delay(Duration.ofMinutes(10));
+                    client.send(Bytes.latin1("INCR"), Bytes.latin1("a"));
+                    while (!clients(redis).contains("blocked_clients:1\r\n")) {
+                        Thread.onSpinWait(); // An await would let the millisecond pass.
+                    }
+
+                    redis.reset();
+                    redis.await().until("it has ended", () -> clients(redis).contains("blocked_clients:0\r\n"));
+
+                    assertThat(redis.initialMaster().keyCount()).isZero();
+                }
+            }
+        }
+    }
+
+    @Test
     void shouldDiscardRequestsHeldByAFault() throws IOException {
         List<Consumer<EmbeddedRedis>> faults =
                 List.of(redis -> redis.network().isolate(redis.initialMaster()), redis -> redis.initialMaster()

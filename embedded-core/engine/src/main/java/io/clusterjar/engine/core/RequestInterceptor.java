@@ -61,6 +61,10 @@ final class RequestInterceptor {
                     state.delays.stream().filter(rules.rules()::contains).toList();
             if (remaining.size() < state.delays.size()) {
                 long reductionMs = durationMs(state.delays) - durationMs(remaining);
+                if (remaining.isEmpty()) { // the request must not wait for the end of this millisecond
+                    reductionMs =
+                            Math.max(reductionMs, state.deadlineMs - env.time().passedMs());
+                }
                 state.delays = remaining;
                 blockedClients.shortenWait(state, reductionMs);
             }
