@@ -122,7 +122,7 @@ public final class DeploymentLauncher {
         private final String reason;
 
         PortInUseException(String reason, Throwable cause) {
-            super(reason + "; choose other ports with --port", cause);
+            super(reason + "; choose other ports with --port, or for sentinels with --sentinel-port", cause);
             this.reason = reason;
         }
     }
