@@ -16,6 +16,7 @@ public final class ShutdownGuard implements AutoCloseable {
     private final CountDownLatch stop;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread hook = new Thread(this::stopAndWait, "clusterjar-shutdown");
+    private volatile boolean signalled;
 
     private ShutdownGuard(CountDownLatch stop) {
         this.stop = stop;
@@ -41,7 +42,13 @@ public final class ShutdownGuard implements AutoCloseable {
         }
     }
 
+    /** Returns true if the JVM is shutting down, as after Ctrl-C or SIGTERM. */
+    public boolean isSignalled() {
+        return signalled;
+    }
+
     private void stopAndWait() {
+        signalled = true;
         stop.countDown();
         try {
             if (!closed.await(MAX_CLEANUP_SECONDS, TimeUnit.SECONDS)) {

@@ -9,10 +9,11 @@ import java.util.stream.Stream;
 
 /** A process that {@code up} started. Closing it ends the process and its descendants, unless it has exited. */
 final class ChildProcess implements AutoCloseable {
-    /** With the wait after the kill, this leaves the deployment half of the time that a shutdown may take. */
+    // Together, these waits leave the deployment a third of the time that a shutdown may take.
+    private static final Duration SIGNAL_WAIT = Duration.ofSeconds(5);
     private static final Duration GRACE = Duration.ofSeconds(10);
-
     private static final Duration KILL_WAIT = Duration.ofSeconds(5);
+
     private static final long POLL_MS = 20;
 
     private final Process process;
@@ -40,16 +41,26 @@ final class ChildProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        end(GRACE);
+        end(Duration.ZERO, GRACE);
     }
 
-    /** Asks the processes to terminate, and kills those that are left after the grace period. */
-    void end(Duration grace) {
+    /**
+     * Ends the process after this JVM has received a signal. A terminal sends Ctrl-C to the process too, so it first
+     * gets time to exit by itself: a second signal would abort its clean-up.
+     */
+    void endAfterSignal() {
+        end(SIGNAL_WAIT, GRACE);
+    }
+
+    /** Waits for an exit, then asks the processes to terminate, and kills those that are left after the grace period. */
+    void end(Duration exitWait, Duration grace) {
         if (!process.isAlive()) {
             return;
         }
         // The descendants of a process cannot be found after its exit.
         List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));
+        awaitExit(List.of(), exitWait);
+        tree = withDescendants(tree);
         tree.forEach(ProcessHandle::destroy);
         if (!awaitExit(tree, grace)) {
             List<ProcessHandle> survivors = withDescendants(tree);

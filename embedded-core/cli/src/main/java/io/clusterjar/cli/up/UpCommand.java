@@ -197,6 +197,9 @@ public final class UpCommand implements Callable<Integer> {
             try (running) {
                 var unused = running.process().onExit().thenRun(context.stop()::countDown);
                 serve(deployment, guard, log);
+                if (guard.isSignalled()) {
+                    running.endAfterSignal();
+                }
             }
             return running.exitCode();
         }

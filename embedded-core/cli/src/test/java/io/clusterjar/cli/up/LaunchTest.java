@@ -89,10 +89,20 @@ class LaunchTest {
                 BufferedReader out = child.process().inputReader(UTF_8)) {
             assertThat(out.readLine()).isEqualTo("waiting");
 
-            child.end(Duration.ZERO);
+            child.end(Duration.ZERO, Duration.ZERO);
 
             assertThat(child.process().isAlive()).isFalse();
             assertThat(child.exitCode()).isNotZero();
+        }
+    }
+
+    @Test
+    void shouldNotTerminateTheProcessWhenItExitsDuringTheWait() throws IOException {
+        // The process is still starting when the wait begins.
+        try (ChildProcess child = ChildProcess.start(Probe.builder(Probe.command("arguments")))) {
+            child.end(Duration.ofMinutes(1), Duration.ZERO);
+
+            assertThat(child.exitCode()).isZero();
         }
     }
 
