@@ -161,6 +161,8 @@ class UpProcessTest {
             up --port 0 -- no-such-program  | cannot run 'no-such-program': no such program is on the PATH
             up --port 0 -- ./no-such-file   | cannot run './no-such-file': it is not an executable file
             up --port 0 mvn verify          | unexpected argument 'mvn'; to run a command, put it after --
+            up --port 0 mvn -v              | unexpected argument 'mvn'; to run a command, put it after --
+            up --port 0 --pasword secret    | unknown option '--pasword'
             up --port 0 stray -- mvn        | unexpected argument 'stray'
             up --port 0 --detach -- mvn     | --detach cannot run a command
             """)
