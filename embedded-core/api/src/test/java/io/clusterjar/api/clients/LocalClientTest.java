@@ -43,6 +43,18 @@ class LocalClientTest {
     }
 
     @Test
+    void shouldDecodeErrorsAndStatusRepliesAsUtf8() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
+                LocalClient client = redis.client()) {
+            String text = "ERR Größe 日本";
+
+            assertThat(client.eval("return {ok = ARGV[1]}", List.of(), text)).isEqualTo(text);
+            assertThatThrownBy(() -> client.eval("return {err = ARGV[1]}", List.of(), text))
+                    .hasMessage(text);
+        }
+    }
+
+    @Test
     void shouldConvertRepliesToJavaTypes() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 LocalClient client = redis.client()) {

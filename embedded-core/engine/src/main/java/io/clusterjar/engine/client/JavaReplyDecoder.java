@@ -50,7 +50,7 @@ public final class JavaReplyDecoder {
 
     private @Nullable Object convertOrThrow(RespValue reply) {
         if (reply instanceof RespValue.ErrorReply error) {
-            throw errors.apply(error.text());
+            throw errors.apply(Bytes.fromByteString(error.text()));
         }
         return convert(reply);
     }
@@ -61,7 +61,7 @@ public final class JavaReplyDecoder {
         } else if (value instanceof RespValue.Int number) {
             return number.value();
         } else if (value instanceof RespValue.Status status) {
-            return status.text();
+            return Bytes.fromByteString(status.text());
         } else if (value instanceof RespValue.Null) {
             return null;
         } else if (value instanceof RespValue.Array array) {
@@ -83,7 +83,7 @@ public final class JavaReplyDecoder {
         } else if (value instanceof RespValue.Attributed attributed) {
             return convert(attributed.value());
         } else if (value instanceof RespValue.ErrorReply error) {
-            return errors.apply(error.text());
+            return errors.apply(Bytes.fromByteString(error.text()));
         }
         throw new IllegalStateException("value=" + value + " has an unknown RESP type");
     }
