@@ -30,8 +30,8 @@ import org.objectweb.asm.MethodVisitor;
 /**
  * Keeps Netty 4.1 and 4.2 on the JDK's sockets and resolver. Native transports report that they are unavailable, and
  * using one regardless fails the run. The DNS resolver, which would open a datagram channel even for a literal address,
- * is replaced with the one that calls {@link java.net.InetAddress}, but still bypasses the JVM's cache. Copies of Netty
- * under a package prefix match too.
+ * is replaced with the one that calls {@link java.net.InetAddress}, but still bypasses the JVM's cache. Windows and macOS
+ * take the branches of Linux. Copies of Netty under a package prefix match too.
  */
 final class NettyRules {
     private static final String NETTY = "io/netty/";
@@ -40,6 +40,10 @@ final class NettyRules {
     private static final String JDK_RESOLVER = "resolver/DefaultNameResolver";
     /** A field that is added to the JDK resolver, and is true where it replaces the DNS resolver. */
     private static final String QUERIES_SERVER = "clusterjar$queriesServer";
+
+    /** On Windows, the timer splits its sleeps at multiples of 10 ms. On macOS, DNS needs a native library. */
+    private static final Set<String> SYSTEM_DEPENDENT =
+            Set.of("util/HashedWheelTimer$Worker", "resolver/dns/DnsServerAddressStreamProviders");
 
     private static final Set<String> AVAILABILITY_CHECKS = Set.of(
             "channel/epoll/Epoll", "channel/kqueue/KQueue", "channel/uring/IoUring", "incubator/channel/uring/IOUring");
@@ -66,6 +70,9 @@ final class NettyRules {
             }
             String root = context.name().substring(0, start + NETTY.length());
             String name = context.name().substring(root.length());
+            if (SYSTEM_DEPENDENT.contains(name)) {
+                return new LinuxVisitor(next);
+            }
             if (name.equals(DNS_RESOLVER_GROUP)) {
                 return new ResolverVisitor(next, root);
             }
@@ -84,6 +91,28 @@ final class NettyRules {
         code.visitMaxs(0, 0);
         code.visitEnd();
         return new MethodVisitor(ASM9) {};
+    }
+
+    /** Replaces the calls of {@code isWindows()} and {@code isOsx()} with false. */
+    private static final class LinuxVisitor extends ClassVisitor {
+        LinuxVisitor(ClassVisitor next) {
+            super(ASM9, next);
+        }
+
+        @Override
+        public MethodVisitor visitMethod(int access, String name, String descriptor, String generic, String[] thrown) {
+            return new MethodVisitor(ASM9, super.visitMethod(access, name, descriptor, generic, thrown)) {
+                @Override
+                public void visitMethodInsn(int opcode, String owner, String method, String type, boolean isInterface) {
+                    if (owner.endsWith("/PlatformDependent")
+                            && (method.equals("isWindows") || method.equals("isOsx"))) {
+                        super.visitInsn(ICONST_0);
+                    } else {
+                        super.visitMethodInsn(opcode, owner, method, type, isInterface);
+                    }
+                }
+            };
+        }
     }
 
     private static final class ResolverVisitor extends ClassVisitor {
