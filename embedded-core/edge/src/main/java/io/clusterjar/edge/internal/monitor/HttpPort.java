@@ -112,6 +112,8 @@ public final class HttpPort implements AutoCloseable {
                 accept();
             }
         }
+        // Under Wine, the JDK corrupts its heap if a selector with pending polls is closed after its thread has ended.
+        closeChannels();
     }
 
     /** Returns the milliseconds until the next connection expires, or 0 if there is none. */
@@ -208,9 +210,13 @@ public final class HttpPort implements AutoCloseable {
             closed = true;
             selector.wakeup();
             thread.join();
-            exchanges.forEach(exchange -> Closeables.close(exchange.channel()));
-            Closeables.close(listener);
-            Closeables.close(selector);
+            closeChannels(); // in case the thread has failed
         }
+    }
+
+    private void closeChannels() {
+        exchanges.forEach(exchange -> Closeables.close(exchange.channel()));
+        Closeables.close(listener);
+        Closeables.close(selector);
     }
 }
