@@ -18,7 +18,7 @@ jobs:
       image: debian:12
       # .ci/windows creates a network namespace.
       options: --cap-add SYS_ADMIN --cap-add NET_ADMIN
-    timeout-minutes: 150
+    timeout-minutes: 240
     steps:
       # Without git, the checkout is an archive that .ci/stranger cannot clone.
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
