@@ -101,6 +101,8 @@ class SimulatedClientTest {
         assertThatThrownBy(() -> client.incr("k"))
                 .isInstanceOf(RedisErrorException.class)
                 .hasMessageStartingWith("ERR value is not an integer");
+        assertThatThrownBy(() -> client.eval("return {err = ARGV[1]}", List.of(), "ERR Größe 日本"))
+                .hasMessage("ERR Größe 日本");
     }
 
     /** The first argument of these commands is not the key, and hashes to a paused node. */

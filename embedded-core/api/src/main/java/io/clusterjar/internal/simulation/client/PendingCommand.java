@@ -9,6 +9,7 @@ import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.Route;
 import java.nio.charset.StandardCharsets;
@@ -123,9 +124,9 @@ public final class PendingCommand implements RespLink.Request {
             finish(JavaReplyDecoder.of(reply, RedisErrorException::new), null);
             return;
         }
-        lastError = error.text();
+        lastError = Bytes.fromByteString(error.text());
         if (!resend(route.onReply(new Reply(error)))) {
-            finish(null, new RedisErrorException(error.text()));
+            finish(null, new RedisErrorException(Bytes.fromByteString(error.text())));
         }
     }
 
