@@ -80,7 +80,7 @@ public final class Main {
                 .registerConverter(Duration.class, new DurationConverter())
                 .setOut(new PrintWriter(context.out(), true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(context.err(), true, Charset.defaultCharset()))
-                .setParameterExceptionHandler((e, words) -> reportUsage(atStrayCommand(e, List.of(words)), context))
+                .setParameterExceptionHandler((e, ignored) -> reportUsage(e, context))
                 .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, context));
         if (!context.terminal()) {
             root.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
@@ -98,22 +98,6 @@ public final class Main {
                 && all.contains(args[0])
                 && !List.of("help", "completion").contains(args[0]);
         return single ? List.of(args[0]) : all;
-    }
-
-    /** Blames {@code mvn} in {@code up mvn -v}, where picocli blames the option. */
-    private static ParameterException atStrayCommand(ParameterException e, List<String> words) {
-        CommandLine command = e.getCommandLine();
-        if (e instanceof UnmatchedArgumentException unmatched
-                && unmatched.isUnknownOption()
-                && command.getCommand() instanceof UpCommand) {
-            List<String> program =
-                    command.getCommandSpec().positionalParameters().get(0).stringValues();
-            int option = words.indexOf(unmatched.getUnmatched().get(0));
-            if (!program.isEmpty() && option > 0 && words.subList(0, option).contains(program.get(0))) {
-                return new UnmatchedArgumentException(command, program);
-            }
-        }
-        return e;
     }
 
     private static int reportUsage(ParameterException e, Context context) {

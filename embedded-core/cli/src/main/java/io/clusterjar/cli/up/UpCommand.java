@@ -85,7 +85,6 @@ public final class UpCommand implements Callable<Integer> {
     @Parameters(paramLabel = "COMMAND", description = "After --: a program to run, and its arguments.")
     private List<String> command = new ArrayList<>();
 
-    @Spec
     private CommandSpec spec;
 
     @Mixin
@@ -121,6 +120,13 @@ public final class UpCommand implements Callable<Integer> {
     public UpCommand(Context context, Consumer<ApiClient> onStart) {
         this.context = requireNonNull(context, "context");
         this.onStart = requireNonNull(onStart, "onStart");
+    }
+
+    /** Ends the options at the first other word, so that the error for {@code up mvn -v} names {@code mvn}. */
+    @Spec
+    void setSpec(CommandSpec spec) {
+        this.spec = spec;
+        spec.parser().stopAtPositional(true);
     }
 
     @Override

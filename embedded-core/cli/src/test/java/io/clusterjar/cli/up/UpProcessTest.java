@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -110,10 +111,14 @@ class UpProcessTest {
             assertThat(out.readLine()).isEqualTo("waiting");
             started.addAll(process.descendants().toList());
 
+            long signalNs = System.nanoTime();
             process.toHandle().destroy();
 
             // The pipe ends only when the grandchild has ended too.
             assertThat(out.lines().toList()).containsExactly("at exit: +PONG");
+            assertThat(Duration.ofNanos(System.nanoTime() - signalNs))
+                    .as("the time that the command had to exit by itself")
+                    .isGreaterThanOrEqualTo(Duration.ofSeconds(5));
         }
         assertThat(process.waitFor()).isEqualTo(143);
         assertThat(home).isEmptyDirectory();
@@ -163,6 +168,7 @@ class UpProcessTest {
             up --port 0 mvn verify          | unexpected argument 'mvn'; to run a command, put it after --
             up --port 0 mvn -v              | unexpected argument 'mvn'; to run a command, put it after --
             up --port 0 --pasword secret    | unknown option '--pasword'
+            up --port 0 --sentinel-prt 0    | unknown option '--sentinel-prt'
             up --port 0 stray -- mvn        | unexpected argument 'stray'
             up --port 0 --detach -- mvn     | --detach cannot run a command
             """)
