@@ -43,7 +43,8 @@ public abstract class CommonOptions {
             names = "--replicas",
             paramLabel = "N",
             order = 11,
-            description = "Replicas per master (default: 1; except in simulate, 0 with --standalone or --twemproxy).")
+            description =
+                    "Replicas per master (default: 1). With --standalone or --twemproxy, the default is 0, except in simulate.")
     private @Nullable Integer replicas;
 
     @Option(names = "--standalone", order = 12, description = "Run one master with cluster mode off.")

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** A process that {@code up} started. Closing it ends the process and its descendants, unless it has exited. */
 final class ChildProcess implements AutoCloseable {
-    // Together, these waits leave the deployment a third of the time that a shutdown may take.
+    // These waits take at most 20 of the 30 seconds that ShutdownGuard allows. The deployment needs the rest to stop.
     private static final Duration SIGNAL_WAIT = Duration.ofSeconds(5);
     private static final Duration GRACE = Duration.ofSeconds(10);
     private static final Duration KILL_WAIT = Duration.ofSeconds(5);
@@ -59,7 +59,7 @@ final class ChildProcess implements AutoCloseable {
         }
         // The descendants of a process cannot be found after its exit.
         List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));
-        awaitExit(List.of(), exitWait);
+        awaitExit(List.of(process.toHandle()), exitWait);
         tree = withDescendants(tree);
         tree.forEach(ProcessHandle::destroy);
         if (!awaitExit(tree, grace)) {

@@ -30,8 +30,8 @@ import org.objectweb.asm.MethodVisitor;
 /**
  * Keeps Netty 4.1 and 4.2 on the JDK's sockets and resolver. Native transports report that they are unavailable, and
  * using one regardless fails the run. The DNS resolver, which would open a datagram channel even for a literal address,
- * is replaced with the one that calls {@link java.net.InetAddress}, but still bypasses the JVM's cache. Windows and macOS
- * take the branches of Linux. Copies of Netty under a package prefix match too.
+ * is replaced with the one that calls {@link java.net.InetAddress}, but still bypasses the JVM's cache. Netty's code
+ * for Windows and macOS is skipped where it would change a run. Copies of Netty under a package prefix match too.
  */
 final class NettyRules {
     private static final String NETTY = "io/netty/";
