@@ -56,7 +56,9 @@
     <!-- The number of JVMs that run the test classes of a module. -->
     <test.forks>2</test.forks>
     <!-- The heap is fixed, because nodes derive their memory limits from it, and its default depends on the machine. -->
-    <test.jvm>-ea -Xmx2g -XX:+UseSerialGC</test.jvm>
+    <test.jvm>-ea -Xmx2g -XX:+UseSerialGC ${test.options}</test.jvm>
+    <!-- Further options for every test JVM, such as another java.io.tmpdir, which a JVM reads only at its start. -->
+    <test.options/>
     <!-- In short runs, the optimising compiler costs more than it saves. -Dtest turns it on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- The value for the profile "slow". Modules whose slow tests have long computations set it to nothing. -->

@@ -104,7 +104,8 @@ class ServerProcessTest {
             await(directory.resolve("redis.log"), READY);
             try (Jedis jedis = ForkedServer.client(port)) {
                 assertThat(jedis.configGet("maxmemory")).containsEntry("maxmemory", "33554432");
-                assertThat(jedis.configGet("dir")).containsEntry("dir", directory.toString());
+                assertThat(Path.of(jedis.configGet("dir").get("dir")).toRealPath())
+                        .isEqualTo(directory.toRealPath());
                 assertThat(jedis.configSet("timeout", "77")).isEqualTo("OK");
                 assertThat(jedis.configRewrite()).isEqualTo("OK");
                 assertThat(directory.resolve("redis.conf"))
