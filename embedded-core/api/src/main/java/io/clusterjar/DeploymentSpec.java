@@ -19,6 +19,7 @@ import io.clusterjar.internal.launch.StartupClasses;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
+import io.clusterjar.internal.settings.AnnouncedAddresses;
 import io.clusterjar.internal.settings.CertificateCopies;
 import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.EngineOptions;
@@ -333,7 +334,7 @@ public final class DeploymentSpec {
         }
     }
 
-    /** Configures the runtime and checks the files. Closes the runtime on failure, because no launcher owns it yet. */
+    /** Configures the runtime and runs the checks. Closes the runtime on failure, because no launcher owns it yet. */
     private void prepare(LaunchSpec resolved, NodeRuntime runtime) {
         try {
             resolved.clock().applyTo(runtime.time());
@@ -346,11 +347,24 @@ public final class DeploymentSpec {
             }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
                 StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
+                checkAnnouncedAddresses();
             }
         } catch (RuntimeException e) {
             runtime.close();
             resolved.disks().cleanUp();
             throw e;
+        }
+    }
+
+    private void checkAnnouncedAddresses() {
+        if (shape.joined()) {
+            AnnouncedAddresses.requireReachableMasters(config(), shape.masters());
+        }
+        if (shape.nodes() > 1) {
+            AnnouncedAddresses.checkNodes(launch.name(), launch.definitions().get(0));
+        }
+        if (sentinels != null) {
+            AnnouncedAddresses.checkSentinels(launch.name(), sentinels);
         }
     }
 

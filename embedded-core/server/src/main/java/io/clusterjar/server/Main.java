@@ -132,6 +132,9 @@ public final class Main {
             err.println("Fatal error, " + e.getMessage());
             return 1;
         }
+        if (!Daemon.isCurrentProcess() && all.size() > 1) {
+            warnOfSharedSettings(all);
+        }
         if (!Daemon.isCurrentProcess() && all.stream().anyMatch(NodeOptions::shouldDaemonize)) {
             Optional<Integer> status = Daemon.start(stdin, err);
             if (status.isPresent()) {
@@ -140,6 +143,17 @@ public final class Main {
             err.println("daemonize is ignored: the operating system does not report the command line of this process");
         }
         return serve(all);
+    }
+
+    private void warnOfSharedSettings(List<NodeOptions> all) throws IOException {
+        SharedSettings shared = new SharedSettings(err);
+        for (NodeOptions options : all) {
+            if (options.sentinel()) {
+                shared.addSentinel(options.config(), options.directory(), options.sentinelLines());
+            } else {
+                shared.addNode(options.config(), options.directory());
+            }
+        }
     }
 
     /** The parsed configuration of one node. */

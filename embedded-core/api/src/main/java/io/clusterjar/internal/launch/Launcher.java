@@ -2,6 +2,7 @@ package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.node.RedisInstance;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.internal.settings.AnnouncedAddresses;
 import io.clusterjar.internal.settings.ClockSettings;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.NetworkRecorder;
@@ -105,7 +106,9 @@ public final class Launcher implements AutoCloseable {
     }
 
     private ManagedNode createAddedNode(int index) {
-        return createNode(index, NodeDefinition.ofRedis(index, spec.configForAddedNodes(), 0));
+        NodeDefinition definition = NodeDefinition.ofRedis(index, spec.configForAddedNodes(), 0);
+        AnnouncedAddresses.checkNodes(spec.name(), definition);
+        return createNode(index, definition);
     }
 
     /** Restores the node additions and removals of the previous deployment in this directory. */

@@ -137,7 +137,7 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
     }
 
     /** Returns the value of a global Sentinel option, or an empty string. */
-    private String option(String name) {
+    public String option(String name) {
         String prefix = name + " \"";
         return options.stream()
                 .filter(line -> line.startsWith(prefix))

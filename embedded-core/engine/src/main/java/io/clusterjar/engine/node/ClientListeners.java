@@ -159,6 +159,11 @@ public final class ClientListeners implements ConfigListener {
                         at.isWildcard() ? requested.isLoopback() : at.host().equals(requested.host()));
     }
 
+    /** Returns true if {@code bind} includes all addresses of this machine. */
+    public static boolean bindsWildcard(ServerConfig config) {
+        return BindAddress.of(config).stream().anyMatch(BindAddress::isWildcard);
+    }
+
     /**
      * Returns the host under which peers know a server: the announced host if the server listens there, otherwise the
      * source address of its connections.

@@ -1,0 +1,79 @@
+package io.clusterjar.internal.settings;
+
+import io.clusterjar.engine.config.AnnouncedPort;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.ClientListeners;
+import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.internal.launch.NodeDefinition;
+import java.lang.System.Logger.Level;
+
+/**
+ * Checks the addresses that servers announce. Containers can all announce one port, because each has its own host. The
+ * servers of a deployment share one host and one configuration, so the same settings give them all one address.
+ *
+ * <p>Most such deployments still serve clients, so they cause only a warning.
+ */
+public final class AnnouncedAddresses {
+    private AnnouncedAddresses() {}
+
+    /** Rejects a cluster in which neither clients nor nodes can distinguish the masters. */
+    public static void requireReachableMasters(ServerConfig config, int masters) {
+        AnnouncedPort client = config.number(ConfigKey.PORT) == 0 ? AnnouncedPort.CLUSTER_TLS : AnnouncedPort.CLUSTER;
+        if (masters > 1 && client.isSetIn(config) && AnnouncedPort.CLUSTER_BUS.isSetIn(config)) {
+            throw new IllegalArgumentException(client.setting(config) + " and "
+                    + AnnouncedPort.CLUSTER_BUS.setting(config)
+                    + " cannot be shared by " + masters + " masters on one host: clients could not follow redirects,"
+                    + " and the cluster could not fail over. Remove both: each node then announces its own ports");
+        }
+    }
+
+    /** Logs a warning for each announced address of a node whose configuration other nodes share. */
+    public static void checkNodes(String deployment, NodeDefinition node) {
+        ServerConfig config = node.config();
+        for (AnnouncedPort port : AnnouncedPort.values()) {
+            if (port.isSetIn(config)) {
+                warn(deployment, port.setting(config) + " is shared by all nodes, so " + port.effectIfShared());
+            }
+        }
+        ConfigKey host =
+                config.flag(ConfigKey.CLUSTER_ENABLED) ? ConfigKey.CLUSTER_ANNOUNCE_IP : ConfigKey.REPLICA_ANNOUNCE_IP;
+        checkHost(deployment, node, host.configName(), config.text(host));
+    }
+
+    /** Logs a warning for each announced address at which the sentinels cannot reach each other. */
+    public static void checkSentinels(String deployment, SentinelGroupSpec sentinels) {
+        if (sentinels.ports().size() < 2) {
+            return;
+        }
+        String port = sentinels.shape().option("announce-port");
+        if (!port.isEmpty() && Long.parseLong(port) != 0) {
+            warn(
+                    deployment,
+                    "announce-port=" + port + " is shared by all sentinels, so they cannot agree on a failover");
+        }
+        checkHost(
+                deployment,
+                sentinels.definitions(false).get(0),
+                "announce-ip",
+                sentinels.shape().option("announce-ip"));
+    }
+
+    private static void checkHost(String deployment, NodeDefinition server, String parameter, String host) {
+        if (!host.isEmpty()
+                && !ClientListeners.bindsWildcard(server.config())
+                && !ClientListeners.isBoundTo(server.config(), server.address(), host)) {
+            warn(
+                    deployment,
+                    parameter + "=" + host + " is not an address in bind, so peers and clients that use it"
+                            + " cannot connect unless it forwards the port of every server");
+        }
+    }
+
+    private static void warn(String deployment, String problem) {
+        LazyLogger.of(AnnouncedAddresses.class)
+                .log(
+                        Level.WARNING,
+                        deployment + ": " + problem + ". Remove it: each server then announces its own address");
+    }
+}
