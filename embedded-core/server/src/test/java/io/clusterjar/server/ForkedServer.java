@@ -63,6 +63,8 @@ final class ForkedServer implements AutoCloseable {
         command.addAll(launch);
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
+        // A JVM prints these variables, and tests compare the server's whole output.
+        builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         builder.environment().putAll(environment);
         return new ForkedServer(
                 builder.directory(directory.toFile()).redirectErrorStream(true).start());
