@@ -5,9 +5,9 @@ import java.util.Locale;
 
 /**
  * A client error whose message becomes the error reply. It has no stack trace, because it is expected and must be cheap
- * to throw.
+ * to throw. A module can extend it to pass details to its own handlers.
  */
-public final class CommandError extends RuntimeException {
+public class CommandError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** Creates an error. The text starts with the error code, as in {@code "ERR syntax error"}. */
@@ -16,7 +16,7 @@ public final class CommandError extends RuntimeException {
     }
 
     /** Returns the error reply without the leading {@code -}. */
-    public String text() {
+    public final String text() {
         return String.valueOf(getMessage());
     }
 

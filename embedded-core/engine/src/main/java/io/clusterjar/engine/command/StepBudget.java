@@ -1,15 +1,22 @@
 package io.clusterjar.engine.command;
 
+import java.util.function.Supplier;
+
 /**
  * The work that one command of a module may still do. It counts steps instead of reading a clock, so that the outcome
  * is the same on every machine. Each user defines what a step is.
  */
 public final class StepBudget {
-    private final String error;
+    private final Supplier<CommandError> error;
     private long remaining;
 
     /** Creates a budget. {@code error} is the reply past the limit, with its error code. */
     public StepBudget(long maxSteps, String error) {
+        this(maxSteps, () -> new CommandError(error));
+    }
+
+    /** Creates a budget that throws the supplied error past the limit. */
+    public StepBudget(long maxSteps, Supplier<CommandError> error) {
         this.error = error;
         remaining = maxSteps;
     }
@@ -28,7 +35,7 @@ public final class StepBudget {
     /** Throws {@link CommandError} if the steps so far are past the limit. */
     public void check() {
         if (isExhausted()) {
-            throw new CommandError(error);
+            throw error.get();
         }
     }
 

@@ -3,6 +3,8 @@ package io.clusterjar.search.admin;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import java.util.List;
@@ -23,7 +25,7 @@ final class Aliases {
             indexes.setAlias(alias, index);
             Requests.propagateAs(call, "_FT._ALIASADDIFNX");
         } else if (strictness == Strictness.STRICT || !current.equals(index.name())) {
-            throw new CommandError("Alias already exists");
+            throw new SearchError(ErrorCode.INDEX_EXISTS, "Alias already exists");
         }
         return call.reply().ok();
     }
@@ -49,8 +51,9 @@ final class Aliases {
             indexes.removeAlias(alias);
             Requests.propagateAs(call, "_FT._ALIASDELIFX");
         } else if (strictness == Strictness.STRICT) {
-            throw new CommandError(
-                    indexes.hasIndex(alias) ? "Alias does not belong to provided spec" : "Alias does not exist");
+            throw indexes.hasIndex(alias)
+                    ? new SearchError(ErrorCode.INDEX_NOT_FOUND, "Alias does not belong to provided spec")
+                    : new CommandError("Alias does not exist");
         }
         return call.reply().ok();
     }
@@ -69,11 +72,11 @@ final class Aliases {
         String name = call.args().text(2);
         Index index = indexes.requireDefinition(call, name);
         if (!index.name().equals(name)) {
-            throw new CommandError("Unknown index name (or name is an alias itself)");
+            throw new SearchError(ErrorCode.INDEX_NOT_FOUND, "Unknown index name (or name is an alias itself)");
         }
         String alias = call.args().text(1);
         if (indexes.hasIndex(alias) && indexes.targetOf(alias) == null) {
-            throw new CommandError("Alias conflicts with an existing index name");
+            throw new SearchError(ErrorCode.ALIAS_CONFLICT, "Alias conflicts with an existing index name");
         }
         return index;
     }

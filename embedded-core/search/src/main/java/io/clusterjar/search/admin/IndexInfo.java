@@ -199,7 +199,7 @@ final class IndexInfo {
     private Report errors(IndexStatistics.Failures errors) {
         return new Report()
                 .integer("indexing failures", errors.count())
-                .status("last indexing error", indexes.config().version().errorText(errors.lastMessage()))
+                .status("last indexing error", errors.lastMessage())
                 .bulk("last indexing error key", errors.lastKey());
     }
 

@@ -7,6 +7,8 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.schema.Field;
@@ -38,10 +40,10 @@ final class IndexReads {
         Index index = indexes.require(call, call.args().text(1));
         Field field = index.schema().field(call.args().text(2));
         if (field == null) {
-            throw new CommandError("No such field");
+            throw new SearchError(ErrorCode.ATTR_BAD, "No such field");
         }
         if (field.type() != FieldType.TAG) {
-            throw new CommandError("Not a tag field");
+            throw new SearchError(ErrorCode.ATTR_BAD, "Not a tag field");
         }
         Set<String> tags = index.tags(field).keySet();
         Reply reply = call.reply();

@@ -7,6 +7,8 @@ import io.clusterjar.engine.command.KeyEvent;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import io.clusterjar.search.schema.Arguments;
@@ -37,7 +39,7 @@ final class IndexWrites {
             indexes.create(call, Schema.parse(name, call.args().texts(2)));
             Requests.propagateAs(call, "_FT._CREATEIFNX");
         } else if (strictness == Strictness.STRICT) {
-            throw new CommandError("Index already exists");
+            throw new SearchError(ErrorCode.INDEX_EXISTS, "Index already exists");
         }
         return call.reply().ok();
     }
@@ -103,7 +105,7 @@ final class IndexWrites {
         boolean hasOption = given.equalsIgnoreCase(option);
         boolean mustKeep = given.equalsIgnoreCase(KEEP_DOCUMENTS);
         if (!given.isEmpty() && !hasOption && !mustKeep) {
-            throw new CommandError("Unknown argument");
+            throw new SearchError(ErrorCode.ARG_UNRECOGNIZED, "Unknown argument");
         }
         boolean deletes = option.equals("DD") == hasOption || index.schema().temporarySeconds() > 0;
         if (deletes && !mustKeep && call.db().index() != 0) {

@@ -8,6 +8,8 @@ import io.clusterjar.engine.config.ModuleSettings;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Parameter;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.text.Terms;
@@ -115,19 +117,19 @@ final class LegacyConfig {
         Args args = call.args();
         Option option = find(args.text(2));
         if (option == null) {
-            throw new CommandError("Invalid option");
+            throw new SearchError(ErrorCode.OPTION_INVALID, "Invalid option");
         }
         Parameter parameter = option.parameter();
         if (parameter == null || parameter.definition().isImmutable()) {
-            throw new CommandError("Not modifiable at runtime");
+            throw new SearchError(ErrorCode.OPTION_BAD, "Not modifiable at runtime");
         }
         if (args.count() == 3) {
-            throw new CommandError(Arguments.MISSING);
+            throw new SearchError(ErrorCode.PARSE_ARGS, Arguments.MISSING);
         }
         try {
             call.config().modules().set(parameter.definition().name(), toValue(parameter, args.text(3)));
         } catch (IllegalArgumentException e) {
-            throw new CommandError(refusal(parameter, args.text(3)));
+            throw refusal(parameter, args.text(3));
         }
         return call.reply().status(args.count() > 4 ? "EXCESSARGS" : "OK");
     }
@@ -140,23 +142,24 @@ final class LegacyConfig {
         return lower.equals("true") ? "yes" : lower.equals("false") ? "no" : text;
     }
 
-    private static String refusal(Parameter parameter, String text) {
+    private static CommandError refusal(Parameter parameter, String text) {
         byte[] bytes = Bytes.latin1(text);
         if (parameter.definition().isFixed()) {
-            return "Only the default value of " + parameter.name() + " is supported by clusterjar";
+            return new CommandError("Only the default value of " + parameter.name() + " is supported by clusterjar");
         } else if (parameter == Parameter.ON_TIMEOUT || parameter == Parameter.ON_OOM) {
-            return "Invalid " + parameter.name() + " value";
+            return new SearchError(ErrorCode.VALUE_BAD, "Invalid " + parameter.name() + " value");
         } else if (parameter == Parameter.DEFAULT_SCORER) {
-            return "Invalid default scorer value";
+            return new SearchError(ErrorCode.VALUE_BAD, "Invalid default scorer value");
         } else if (!Numbers.isLong(bytes, 0, bytes.length)) {
-            return Arguments.NOT_CONVERTIBLE;
+            return new SearchError(ErrorCode.PARSE_ARGS, Arguments.NOT_CONVERTIBLE);
         } else if ((parameter == Parameter.WORKERS || parameter == Parameter.MIN_OPERATION_WORKERS)
                 && !text.startsWith("-")) {
-            return "Number of worker threads cannot exceed " + Parameter.MAX_WORKERS;
+            return new SearchError(
+                    ErrorCode.LIMIT_OVER, "Number of worker threads cannot exceed " + Parameter.MAX_WORKERS);
         }
         return parameter == Parameter.DEFAULT_DIALECT
-                ? "Default dialect version cannot be higher than 4"
-                : Arguments.OUT_OF_BOUNDS;
+                ? new SearchError(ErrorCode.VALUE_BAD, "Default dialect version cannot be higher than 4")
+                : new SearchError(ErrorCode.PARSE_ARGS, Arguments.OUT_OF_BOUNDS);
     }
 
     private static boolean isResultLimit(Parameter parameter) {

@@ -7,10 +7,9 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.module.Shards;
 import io.clusterjar.engine.protocol.Args;
-import io.clusterjar.engine.protocol.RespWriter;
-import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.SearchConfig;
-import io.clusterjar.search.index.SearchVersion;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -43,7 +42,7 @@ public final class ModuleBoundary {
 
             @Override
             public CallOutcome run(CommandDefinition definition, Call call) {
-                return rewordErrors(call, () -> {
+                return rewordErrors(() -> {
                     checkMemory(definition);
                     return group.run(definition, call);
                 });
@@ -82,34 +81,20 @@ public final class ModuleBoundary {
     }
 
     private Shards.Merger rewording(Shards.Merger merger) {
-        return (call, replies) -> rewordErrors(call, () -> merger.reply(call, replies));
+        return (call, replies) -> rewordErrors(() -> merger.reply(call, replies));
     }
 
     private void checkMemory(CommandDefinition definition) {
         if (QUERIES.contains(definition.name()) && config.failsOnOom() && isAboveMaxMemory.getAsBoolean()) {
-            throw new CommandError("Not enough memory available to execute the query");
+            throw new SearchError(ErrorCode.OOM, "Not enough memory available to execute the query");
         }
     }
 
-    /** Runs a handler, which can throw its error or write it. */
-    private CallOutcome rewordErrors(Call call, Supplier<CallOutcome> handler) {
-        SearchVersion version = config.version();
-        if (version == SearchVersion.V8_0) {
-            return handler.get();
-        }
-        RespWriter out = call.reply().out();
-        int start = out.length();
-        CallOutcome outcome;
+    private CallOutcome rewordErrors(Supplier<CallOutcome> handler) {
         try {
-            outcome = handler.get();
-        } catch (CommandError e) {
-            throw new CommandError(version.errorText(e.text()));
+            return handler.get();
+        } catch (SearchError e) {
+            throw new CommandError(config.version().errorText(e));
         }
-        if (out.length() > start && out.buffer()[start] == '-') {
-            String text = Bytes.text(out.buffer(), start + 1, out.length() - start - "-\r\n".length());
-            out.truncate(start);
-            out.error(version.errorText(text));
-        }
-        return outcome;
     }
 }

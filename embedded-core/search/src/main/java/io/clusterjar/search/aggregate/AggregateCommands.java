@@ -9,6 +9,8 @@ import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
 import java.util.ArrayList;
@@ -173,7 +175,8 @@ public final class AggregateCommands implements CommandGroup {
         if (args.count() == 4) {
             return 0;
         } else if (!args.is(4, "count") || args.count() > 6) {
-            throw new CommandError("Unknown argument `" + args.text(args.is(4, "count") ? 6 : 4) + "`");
+            throw new SearchError(
+                    ErrorCode.ARG_UNRECOGNIZED, "Unknown argument `" + args.text(args.is(4, "count") ? 6 : 4) + "`");
         }
         requireArguments(args, 6, "FT.CURSOR");
         return integer(args, 5, "Bad value for COUNT: `" + args.text(5) + "`");

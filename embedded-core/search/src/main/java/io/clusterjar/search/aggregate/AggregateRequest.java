@@ -2,6 +2,8 @@ package io.clusterjar.search.aggregate;
 
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.SearchConfig;
 import io.clusterjar.search.query.QueryOptions;
 import io.clusterjar.search.schema.Arguments;
@@ -47,8 +49,10 @@ public final class AggregateRequest {
             if (!stepParser.read() && !readOption(rest, config)) {
                 int next = options.parse(args, position);
                 if (next == position) {
-                    throw new CommandError("Unknown argument `" + args.text(position) + "` at position "
-                            + (position - queryIndex) + " for <main>");
+                    throw new SearchError(
+                            ErrorCode.ARG_UNRECOGNIZED,
+                            "Unknown argument `" + args.text(position) + "` at position " + (position - queryIndex)
+                                    + " for <main>");
                 }
                 rest.skip(next - position);
             }
@@ -70,7 +74,7 @@ public final class AggregateRequest {
     private boolean readOption(Arguments args, SearchConfig config) {
         String keyword = args.rest().get(0).toUpperCase(Locale.ROOT);
         if (UNSUPPORTED.contains(keyword)) {
-            throw new CommandError(keyword + " is not supported on FT.AGGREGATE");
+            throw new SearchError(ErrorCode.PARSE_ARGS, keyword + " is not supported on FT.AGGREGATE");
         } else if (args.accept("ADDSCORES")) {
             addsScores = true;
         } else if (args.accept("WITHCOUNT") || args.accept("WITHOUTCOUNT")) {

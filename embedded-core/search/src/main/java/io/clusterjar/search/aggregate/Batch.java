@@ -33,7 +33,7 @@ public final class Batch {
         version = config.version();
         warnings = new ArrayList<>(pipeline.warnings());
         if (warnings.contains(Timeouts.ERROR) && !warnsOfTimeout) {
-            throw new CommandError(Timeouts.ERROR);
+            throw Timeouts.error();
         }
         pipeline.resetCount();
         try {
@@ -46,9 +46,9 @@ public final class Batch {
             }
         } catch (ExpressionException failure) {
             if (rows.isEmpty()) {
-                throw new CommandError(failure.text());
+                throw failure.error();
             }
-            endWithWarning(version.errorText(failure.text()));
+            endWithWarning(version.errorText(failure.error()));
         } catch (CommandError failure) {
             boolean keepsRows = warnsOfTimeout || (!rows.isEmpty() && !config.failsOnTimeout());
             if (!work.isAborted() || !keepsRows) {

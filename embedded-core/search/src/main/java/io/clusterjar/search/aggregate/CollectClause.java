@@ -1,6 +1,7 @@
 package io.clusterjar.search.aggregate;
 
-import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.SearchConfig;
 import io.clusterjar.search.schema.Arguments;
 import java.util.HashSet;
@@ -21,8 +22,10 @@ final class CollectClause {
 
     CollectClause(Arguments args, SearchConfig config) {
         if (!config.allowsUnstableFeatures()) {
-            throw new CommandError("`COLLECT` is unavailable when `ENABLE_UNSTABLE_FEATURES` is off."
-                    + " Enable it with `CONFIG SET search-enable-unstable-features yes`");
+            throw new SearchError(
+                    ErrorCode.QUERY_BAD,
+                    "`COLLECT` is unavailable when `ENABLE_UNSTABLE_FEATURES` is off."
+                            + " Enable it with `CONFIG SET search-enable-unstable-features yes`");
         }
         Set<String> seen = new HashSet<>();
         while (args.hasNext()) {
@@ -40,7 +43,8 @@ final class CollectClause {
                 }
                 // Redis' manual lists DISTINCT, but Search 8.8 rejects it.
                 case "DISTINCT" -> throw Arguments.bad("COLLECT", "DISTINCT is not supported by Search 8.8");
-                default -> throw new CommandError("Unknown argument `" + word + "` for COLLECT");
+                default ->
+                    throw new SearchError(ErrorCode.ARG_UNRECOGNIZED, "Unknown argument `" + word + "` for COLLECT");
             }
         }
         if (!seen.contains("FIELDS")) {
@@ -71,7 +75,7 @@ final class CollectClause {
     private static long limit(Arguments args, String what, long min, long max) {
         long value = args.nextLong("LIMIT", min, Long.MAX_VALUE);
         if (value > max) {
-            throw new CommandError("LIMIT " + what + " exceeds maximum of " + max);
+            throw new SearchError(ErrorCode.LIMIT_OVER, "LIMIT " + what + " exceeds maximum of " + max);
         }
         return value;
     }

@@ -3,6 +3,8 @@ package io.clusterjar.search.aggregate;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Index;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +23,8 @@ final class Cursors {
     /** Returns an unused ID for a cursor of the index, or throws {@link CommandError} if it has too many. */
     long newId(Index index, long limit, RandomSource random) {
         if (count(index) >= limit) {
-            throw new CommandError("INDEX_CURSOR_LIMIT of " + limit + " has been reached for an index");
+            throw new SearchError(
+                    ErrorCode.LIMIT_OVER, "INDEX_CURSOR_LIMIT of " + limit + " has been reached for an index");
         }
         long id;
         do {

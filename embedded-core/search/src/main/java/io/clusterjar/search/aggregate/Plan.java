@@ -1,6 +1,8 @@
 package io.clusterjar.search.aggregate;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Expression;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldOption;
@@ -11,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Resolves the properties of a request against a schema: what a shard reads from each document, and in which order
@@ -104,7 +107,12 @@ final class Plan {
             resolveGroup(group);
         } else if (step instanceof Step.Arrange arrange) {
             for (Step.SortKey key : arrange.keys()) {
-                require(key.property(), true, "Property `" + key.property() + "` not loaded nor in schema");
+                require(
+                        key.property(),
+                        true,
+                        () -> new SearchError(
+                                ErrorCode.PROP_NOT_FOUND,
+                                "Property `" + key.property() + "` not loaded nor in schema"));
             }
         }
     }
@@ -115,26 +123,37 @@ final class Plan {
 
     private void requireDocuments() {
         if (grouped) {
-            throw new CommandError("LOAD cannot be applied after projectors or reducers");
+            throw new SearchError(ErrorCode.QUERY_BAD, "LOAD cannot be applied after projectors or reducers");
         }
     }
 
     private void resolveExpression(Expression expression) {
         readsTerms |= expression.readsMatchedTerms();
         for (String property : expression.properties()) {
-            require(property, loadsAllFields(), "Property `" + property + "` not loaded nor in pipeline");
+            require(
+                    property,
+                    loadsAllFields(),
+                    () -> new SearchError(
+                            ErrorCode.PROP_NOT_FOUND,
+                            "Property `" + property + "` not loaded nor in pipeline",
+                            "Property not loaded nor in pipeline: `" + property + "`"));
         }
     }
 
     private void resolveGroup(Step.Group group) {
         Set<String> results = new LinkedHashSet<>();
         for (String key : group.keys()) {
-            require(key, true, "No such property `" + key + "`");
+            require(key, true, () -> new SearchError(ErrorCode.PROP_NOT_FOUND, "No such property `" + key + "`"));
             addOnce(results, key);
         }
         for (Reducer reducer : group.reducers()) {
             for (String input : reducer.inputs()) {
-                require(input, true, "Property is not present in document or pipeline: `" + input + "`");
+                require(
+                        input,
+                        true,
+                        () -> new SearchError(
+                                ErrorCode.PROP_NOT_FOUND,
+                                "Property is not present in document or pipeline: `" + input + "`"));
             }
             addOnce(results, reducer.name());
         }
@@ -145,11 +164,11 @@ final class Plan {
 
     private static void addOnce(Set<String> names, String name) {
         if (!names.add(name)) {
-            throw new CommandError("Property `" + name + "` specified more than once");
+            throw new SearchError(ErrorCode.FIELD_DUP, "Property `" + name + "` specified more than once");
         }
     }
 
-    private void require(String property, boolean mayLoad, String error) {
+    private void require(String property, boolean mayLoad, Supplier<CommandError> error) {
         if (columns.contains(property)) {
             return;
         }
@@ -160,7 +179,7 @@ final class Plan {
         } else if (field != null && mayLoad) {
             loads.put(property, property);
         } else {
-            throw new CommandError(error);
+            throw error.get();
         }
         columns.add(property);
     }

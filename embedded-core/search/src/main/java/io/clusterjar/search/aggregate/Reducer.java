@@ -1,6 +1,8 @@
 package io.clusterjar.search.aggregate;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.SearchConfig;
 import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.schema.Arguments;
@@ -56,7 +58,7 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
     }
 
     private static CommandError unknown(String function) {
-        return new CommandError("No such reducer: " + function);
+        return new SearchError(ErrorCode.REDUCER_NOT_FOUND, "No such reducer: " + function);
     }
 
     private static String defaultName(String function, List<String> arguments) {
@@ -72,7 +74,7 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
 
     private static Reducer count(String name, Arguments args) {
         if (args.hasNext()) {
-            throw new CommandError("Count accepts 0 values only");
+            throw new SearchError(ErrorCode.ATTR_BAD, "Count accepts 0 values only");
         }
         return new Reducer(name, List.of(), work -> new Accumulator.Count());
     }
@@ -80,11 +82,11 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
     private static Reducer quantile(String name, String input, Arguments args) {
         double fraction = args.nextDouble("QUANTILE");
         if (fraction < 0 || fraction > 1) {
-            throw new CommandError("Percentage must be between 0.0 and 1.0");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Percentage must be between 0.0 and 1.0");
         }
         // The resolution bounds the error of an estimate. The exact quantile satisfies every resolution.
         if (args.hasNext() && args.nextLong("<resolution>", 0, Long.MAX_VALUE) == 0) {
-            throw new CommandError("Invalid resolution");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Invalid resolution");
         }
         requireEnd("QUANTILE", args);
         return new Reducer(name, List.of(input), work -> new Accumulator.Quantile(input, fraction, work));
@@ -104,7 +106,7 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
     private static Reducer sample(String name, String input, Arguments args) {
         long size = args.nextLong("<sample size>", 0, Long.MAX_VALUE);
         if (size > MAX_SAMPLE_SIZE) {
-            throw new CommandError("Sample size too large");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Sample size too large");
         }
         requireEnd("RANDOM_SAMPLE", args);
         return new Reducer(name, List.of(input), work -> new Accumulator.Sample(input, (int) size, work));
@@ -112,7 +114,9 @@ record Reducer(String name, List<String> inputs, Function<Work, Accumulator> fac
 
     private static void requireEnd(String kind, Arguments args) {
         if (args.hasNext()) {
-            throw new CommandError("Unknown argument `" + args.rest().get(0) + "` for " + kind);
+            throw new SearchError(
+                    ErrorCode.ARG_UNRECOGNIZED,
+                    "Unknown argument `" + args.rest().get(0) + "` for " + kind);
         }
     }
 }

@@ -3,6 +3,8 @@ package io.clusterjar.search.aggregate;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.search.aggregate.Step.Arrange;
 import io.clusterjar.search.aggregate.Step.SortKey;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Expression;
 import io.clusterjar.search.index.SearchConfig;
 import io.clusterjar.search.schema.Arguments;
@@ -96,7 +98,9 @@ final class StepParser {
 
     private Arrange sort(Arrange before) {
         if (before.sorted()) {
-            throw new CommandError("Multiple SORTBY steps are not allowed. Sort multiple fields in a single step");
+            throw new SearchError(
+                    ErrorCode.PARSE_ARGS,
+                    "Multiple SORTBY steps are not allowed. Sort multiple fields in a single step");
         }
         List<SortKey> keys = sortKeys(args);
         long max = args.accept("MAX") ? Math.min(args.nextLong("MAX", 0, Long.MAX_VALUE), maxResults) : 0;
@@ -112,7 +116,7 @@ final class StepParser {
                 keys.add(new SortKey(Step.property(word), false));
                 checkCount(keys.size(), MAX_KEYS, "properties in SORTBY");
             } else if (!descending && !word.equalsIgnoreCase("ASC")) {
-                throw new CommandError("MISSING ASC or DESC after sort field (" + word + ")");
+                throw new SearchError(ErrorCode.PARSE_ARGS, "MISSING ASC or DESC after sort field (" + word + ")");
             } else if (!keys.isEmpty()) {
                 keys.add(new SortKey(keys.remove(keys.size() - 1).property(), descending));
             }
@@ -122,16 +126,16 @@ final class StepParser {
 
     private Arrange limit(Arrange before) {
         if (args.rest().size() < 2) {
-            throw new CommandError("LIMIT requires two arguments");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "LIMIT requires two arguments");
         }
         long offset = limitArgument();
         long count = limitArgument();
         if (count == 0 && offset != 0) {
-            throw new CommandError("The `offset` of the LIMIT must be 0 when `num` is 0");
+            throw new SearchError(ErrorCode.LIMIT_OVER, "The `offset` of the LIMIT must be 0 when `num` is 0");
         } else if (count > maxResults) {
-            throw new CommandError("LIMIT exceeds maximum of " + maxResults);
+            throw new SearchError(ErrorCode.LIMIT_OVER, "LIMIT exceeds maximum of " + maxResults);
         } else if (offset > maxResults) {
-            throw new CommandError("OFFSET exceeds maximum of " + maxResults);
+            throw new SearchError(ErrorCode.LIMIT_OVER, "OFFSET exceeds maximum of " + maxResults);
         }
         return new Arrange(before.sorted(), before.keys(), offset, count);
     }
@@ -140,7 +144,7 @@ final class StepParser {
         try {
             return args.nextLong("LIMIT", 0, Long.MAX_VALUE);
         } catch (CommandError invalid) {
-            throw new CommandError("LIMIT needs two numeric arguments");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "LIMIT needs two numeric arguments");
         }
     }
 

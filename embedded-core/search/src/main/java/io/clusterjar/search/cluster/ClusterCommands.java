@@ -99,7 +99,7 @@ public final class ClusterCommands implements CommandGroup {
                 throw e;
             }
             out.truncate(start);
-            out.error(e.text());
+            out.error(indexes.config().version().errorText(e));
         }
         byte[] ownReply = Arrays.copyOfRange(out.buffer(), start, out.length());
         out.truncate(start);

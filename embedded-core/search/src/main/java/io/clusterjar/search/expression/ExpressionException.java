@@ -1,23 +1,36 @@
 package io.clusterjar.search.expression;
 
+import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
+
 /** A failure to evaluate an expression for one document or row. The message is the text of the error reply. */
 public final class ExpressionException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final CommandError error;
     private final boolean missingProperty;
 
     ExpressionException(String message) {
-        this(message, false);
+        this(new CommandError(message), false);
     }
 
-    private ExpressionException(String message, boolean missingProperty) {
-        super(message, null, false, false);
+    ExpressionException(ErrorCode code, String message) {
+        this(new SearchError(code, message), false);
+    }
+
+    private ExpressionException(CommandError error, boolean missingProperty) {
+        super(error.text(), null, false, false);
+        this.error = error;
         this.missingProperty = missingProperty;
     }
 
     static ExpressionException missing(String property) {
         return new ExpressionException(
-                "Could not find the value for a parameter name, consider using EXISTS if applicable for " + property,
+                new SearchError(
+                        ErrorCode.VALUE_NOT_FOUND,
+                        "Could not find the value for a parameter name, consider using EXISTS if applicable for "
+                                + property),
                 true);
     }
 
@@ -26,8 +39,8 @@ public final class ExpressionException extends RuntimeException {
         return missingProperty;
     }
 
-    /** Returns the text of the error reply. */
-    public String text() {
-        return String.valueOf(getMessage());
+    /** Returns the error that fails the request. */
+    public CommandError error() {
+        return error;
     }
 }

@@ -1,6 +1,7 @@
 package io.clusterjar.search.expression;
 
-import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +56,7 @@ enum Function {
                 return function;
             }
         }
-        throw new CommandError("Unknown function name '" + name + "'");
+        throw new SearchError(ErrorCode.EXPR, "Unknown function name '" + name + "'");
     }
 
     private void checkArgumentCount(int count) {
@@ -63,7 +64,8 @@ enum Function {
             String expected = minArguments == maxArguments
                     ? Integer.toString(minArguments)
                     : "between " + minArguments + " and " + maxArguments;
-            throw new CommandError("Function '" + label() + "' expects " + expected + " arguments, but got " + count);
+            throw new SearchError(
+                    ErrorCode.EXPR, "Function '" + label() + "' expects " + expected + " arguments, but got " + count);
         }
     }
 
@@ -119,7 +121,7 @@ enum Function {
 
     private Datum substring(List<Datum> args) {
         if (!(args.get(0) instanceof Datum.Text text)) {
-            throw new ExpressionException("Invalid type for substr. Expected string");
+            throw new ExpressionException(ErrorCode.PARSE_ARGS, "Invalid type for substr. Expected string");
         }
         return Datum.of(StringFunctions.substring(text.value(), integer(args, 1), integer(args, 2)));
     }
@@ -146,7 +148,9 @@ enum Function {
         Datum value = args.get(index);
         int type =
                 value instanceof Datum.Num ? 1 : value instanceof Datum.Text ? 3 : value instanceof Datum.Null ? 4 : 6;
-        return new ExpressionException("Invalid type (" + type + ") for argument " + index + " in function '" + label()
-                + "'. " + check + " was false.");
+        return new ExpressionException(
+                ErrorCode.PARSE_ARGS,
+                "Invalid type (" + type + ") for argument " + index + " in function '" + label() + "'. " + check
+                        + " was false.");
     }
 }

@@ -1,6 +1,8 @@
 package io.clusterjar.search.expression;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import org.jspecify.annotations.Nullable;
 
 /** Splits an expression into tokens, one at a time. Like Redis, it skips characters that start no token. */
@@ -51,7 +53,7 @@ final class Lexer {
     }
 
     CommandError syntaxError() {
-        return new CommandError("Syntax error at offset " + offset + " near '" + text + "'");
+        return new SearchError(ErrorCode.EXPR, "Syntax error at offset " + offset + " near '" + text + "'");
     }
 
     void advance() {

@@ -1,6 +1,7 @@
 package io.clusterjar.search.expression;
 
 import io.clusterjar.engine.command.geo.Sphere;
+import io.clusterjar.search.error.ErrorCode;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.DoubleUnaryOperator;
@@ -38,7 +39,8 @@ final class NumericFunctions {
 
     static Datum toNumber(Datum value) {
         return Datum.of(value.number()
-                .orElseThrow(() -> new ExpressionException("to_number: cannot convert string '" + value.text() + "'")));
+                .orElseThrow(() -> new ExpressionException(
+                        ErrorCode.PARSE_ARGS, "to_number: cannot convert string '" + value.text() + "'")));
     }
 
     /** Returns the distance in meters, to two decimals. Each place is a text or a pair of numbers. */
@@ -77,6 +79,6 @@ final class NumericFunctions {
     }
 
     private static ExpressionException invalidPlace() {
-        return new ExpressionException("Invalid geo string");
+        return new ExpressionException(ErrorCode.PARSE_ARGS, "Invalid geo string");
     }
 }

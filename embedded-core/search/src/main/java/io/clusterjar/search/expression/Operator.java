@@ -1,5 +1,6 @@
 package io.clusterjar.search.expression;
 
+import io.clusterjar.search.error.ErrorCode;
 import java.util.OptionalDouble;
 import java.util.function.DoubleBinaryOperator;
 
@@ -60,7 +61,7 @@ enum Operator {
         OptionalDouble a = left.number();
         OptionalDouble b = right.number();
         if (a.isEmpty() || b.isEmpty()) {
-            throw new ExpressionException("Could not convert value to a number");
+            throw new ExpressionException(ErrorCode.VALUE_BAD, "Could not convert value to a number");
         }
         double x = a.getAsDouble();
         double y = b.getAsDouble();

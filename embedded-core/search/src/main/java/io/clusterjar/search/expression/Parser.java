@@ -1,6 +1,8 @@
 package io.clusterjar.search.expression;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Lexer.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -28,7 +30,7 @@ final class Parser {
         Node root = chain(null);
         expect(Kind.END);
         if (symbolError != null) {
-            throw new CommandError(symbolError);
+            throw new SearchError(ErrorCode.EXPR, symbolError);
         }
         return new Expression(source, root, List.copyOf(properties), readsMatchedTerms);
     }

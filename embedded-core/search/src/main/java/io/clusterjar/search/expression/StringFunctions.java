@@ -1,5 +1,6 @@
 package io.clusterjar.search.expression;
 
+import io.clusterjar.search.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
@@ -72,7 +73,7 @@ final class StringFunctions {
             if (c != '%') {
                 result.append(c);
             } else if (position == pattern.length()) {
-                throw new ExpressionException("Bad format string!");
+                throw new ExpressionException(ErrorCode.PARSE_ARGS, "Bad format string!");
             } else {
                 result.append(substitute(pattern.charAt(position++), remaining));
             }
@@ -85,9 +86,9 @@ final class StringFunctions {
         if (specifier == '%') {
             return "%";
         } else if (!values.hasNext()) {
-            throw new ExpressionException("Not enough arguments for format");
+            throw new ExpressionException(ErrorCode.PARSE_ARGS, "Not enough arguments for format");
         } else if (specifier != 's') {
-            throw new ExpressionException("Unknown format specifier passed");
+            throw new ExpressionException(ErrorCode.PARSE_ARGS, "Unknown format specifier passed");
         }
         Datum value = values.next();
         return value instanceof Datum.Null ? "(null)" : value.text();

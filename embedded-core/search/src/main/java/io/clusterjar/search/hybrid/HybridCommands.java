@@ -11,6 +11,8 @@ import io.clusterjar.search.aggregate.AggregateCommands;
 import io.clusterjar.search.aggregate.AggregateRequest;
 import io.clusterjar.search.aggregate.Batch;
 import io.clusterjar.search.aggregate.ShardRows;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
@@ -159,7 +161,7 @@ public final class HybridCommands implements CommandGroup {
         Index index = indexes.requireForQuery(call, request.indexName);
         Field field = index.schema().field(request.vector.field);
         if (field == null || field.type() != FieldType.VECTOR) {
-            throw new CommandError("Expected a VECTOR field `" + request.vector.field + "`");
+            throw new SearchError(ErrorCode.SYNTAX, "Expected a VECTOR field `" + request.vector.field + "`");
         }
         return index.vectors(field).options().metric();
     }

@@ -3,6 +3,8 @@ package io.clusterjar.search.hybrid;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Expression;
 import io.clusterjar.search.result.SearchCommands;
 import io.clusterjar.search.result.SearchRequest;
@@ -65,7 +67,8 @@ public final class HybridRequest {
     }
 
     static CommandError unknown(Arguments args, String clause) {
-        return new CommandError("Unknown argument `" + args.rest().get(0) + "` in " + clause);
+        return new SearchError(
+                ErrorCode.ARG_UNRECOGNIZED, "Unknown argument `" + args.rest().get(0) + "` in " + clause);
     }
 
     /** Finds the end of the next option, and hands it to the searches or to the aggregation, which validate it. */

@@ -1,6 +1,8 @@
 package io.clusterjar.search.hybrid;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Expression;
 import io.clusterjar.search.schema.Arguments;
 import java.util.LinkedHashMap;
@@ -104,7 +106,7 @@ final class VectorPart {
             }
         }
         if (radius == null) {
-            throw new CommandError("Missing required argument RADIUS");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Missing required argument RADIUS");
         }
     }
 

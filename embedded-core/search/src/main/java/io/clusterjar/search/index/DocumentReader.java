@@ -62,7 +62,7 @@ record DocumentReader(Index index) {
             }
             return content;
         } catch (CommandError e) {
-            countFailure(key, current, e.text());
+            countFailure(key, current, index.config().version().errorText(e));
             return null;
         } catch (DocumentLimitException e) {
             countFailure(key, current, e.reason());

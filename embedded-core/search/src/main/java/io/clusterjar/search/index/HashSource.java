@@ -1,10 +1,11 @@
 package io.clusterjar.search.index;
 
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.store.HashValue;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Slice;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.schema.Field;
@@ -55,7 +56,8 @@ final class HashSource implements Source {
         }
         double number = Arguments.toDouble(Bytes.text(value));
         if (Double.isNaN(number)) {
-            throw new CommandError("Invalid numeric value: '" + Bytes.text(value) + "'");
+            throw new SearchError(
+                    ErrorCode.NUMERIC_VALUE_INVALID, "Invalid numeric value: '" + Bytes.text(value) + "'");
         }
         return new double[] {number};
     }

@@ -6,6 +6,8 @@ import io.clusterjar.engine.module.KeyspaceListener;
 import io.clusterjar.engine.module.ModuleContext;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Definitions.Definition;
 import io.clusterjar.search.schema.IndexOption;
 import io.clusterjar.search.schema.Schema;
@@ -155,7 +157,7 @@ public final class Indexes implements KeyspaceListener {
     private Indexer requireCurrent(Call call, String name) {
         Index index = find(name);
         if (index == null) {
-            throw new CommandError(name + ": no such index");
+            throw notFound(name, name + ": no such index");
         }
         if (!canRead(call, index)) {
             throw new CommandError("NOPERM User does not have the required permissions to query the index");
@@ -169,9 +171,13 @@ public final class Indexes implements KeyspaceListener {
     /** Works like {@link #require}, but with the error text of the query commands. */
     public Index requireForQuery(Call call, String name) {
         if (find(name) == null) {
-            throw new CommandError("No such index " + name);
+            throw notFound(name, "No such index " + name);
         }
         return require(call, name);
+    }
+
+    private static CommandError notFound(String name, String olderText) {
+        return new SearchError(ErrorCode.INDEX_NOT_FOUND, olderText, "Index not found: " + name);
     }
 
     public Progress progress(Index index) {

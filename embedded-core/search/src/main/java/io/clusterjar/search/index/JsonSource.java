@@ -10,6 +10,8 @@ import io.clusterjar.json.value.JsonNumber;
 import io.clusterjar.json.value.JsonString;
 import io.clusterjar.json.value.JsonValue;
 import io.clusterjar.json.value.JsonWriter;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldType;
@@ -52,7 +54,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
             } else if (!(value instanceof JsonNull)) {
                 throw isScalar
                         ? wrongType(value)
-                        : new CommandError("TEXT/TAG fields can only contain strings or nulls");
+                        : new SearchError(ErrorCode.VALUE_BAD, "TEXT/TAG fields can only contain strings or nulls");
             }
         }
         return strings;
@@ -74,7 +76,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
             } else if (!(value instanceof JsonNull)) {
                 throw isScalar
                         ? wrongType(value)
-                        : new CommandError("NUMERIC fields can only contain numeric or nulls");
+                        : new SearchError(ErrorCode.VALUE_BAD, "NUMERIC fields can only contain numeric or nulls");
             }
         }
         return Arrays.copyOf(numbers, count);
@@ -148,6 +150,6 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
         } else {
             reason = "Object type can represent only GEOMETRY fields";
         }
-        return new CommandError("Invalid JSON type: " + reason);
+        return new SearchError(ErrorCode.JSON_TYPE_INVALID, "Invalid JSON type: " + reason);
     }
 }

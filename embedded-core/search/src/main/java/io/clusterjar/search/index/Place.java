@@ -1,7 +1,8 @@
 package io.clusterjar.search.index;
 
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.geo.Sphere;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.schema.Arguments;
 import java.util.Comparator;
 import java.util.Locale;
@@ -22,10 +23,12 @@ record Place(double longitude, double latitude) {
         double latitude = Arguments.toDouble(
                 text.substring(Math.min(separator + 1, text.length())).stripLeading());
         if (Double.isNaN(longitude) || Double.isNaN(latitude)) {
-            throw new CommandError("Invalid geo string");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Invalid geo string");
         }
         if (!Sphere.isIndexable(longitude, latitude)) {
-            throw new CommandError(String.format(Locale.ROOT, "Invalid geo coordinates: %f, %f", longitude, latitude));
+            throw new SearchError(
+                    ErrorCode.GEO_COORDINATES_INVALID,
+                    String.format(Locale.ROOT, "Invalid geo coordinates: %f, %f", longitude, latitude));
         }
         double[] rounded = Sphere.round(longitude, latitude);
         return new Place(rounded[0], rounded[1]);

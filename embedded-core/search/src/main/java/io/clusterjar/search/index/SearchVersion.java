@@ -1,6 +1,8 @@
 package io.clusterjar.search.index;
 
+import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.search.error.SearchError;
 
 /** The version of Redis' Search module whose replies a node gives. */
 public enum SearchVersion {
@@ -26,8 +28,8 @@ public enum SearchVersion {
         return number;
     }
 
-    /** Returns an error as this version words it. Handlers word their errors as Search 8.0 does. */
-    public String errorText(String text) {
-        return this == V8_0 ? text : ErrorCode.reword(text);
+    /** Returns an error as this version words it. */
+    public String errorText(CommandError error) {
+        return this != V8_0 && error instanceof SearchError coded ? coded.textWithCode() : error.text();
     }
 }

@@ -1,6 +1,9 @@
 package io.clusterjar.search.index;
 
+import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.StepBudget;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 
 /** Converts the timeout of a query to steps. One step is about one posting, one row or 16 bytes. */
 public final class Timeouts {
@@ -17,6 +20,10 @@ public final class Timeouts {
     /** Returns the budget of a timeout, where 0 means the largest budget. */
     public static StepBudget budget(long timeoutMs) {
         boolean isLargest = timeoutMs == 0 || timeoutMs > MAX_STEPS / STEPS_PER_MS;
-        return new StepBudget(isLargest ? MAX_STEPS : timeoutMs * STEPS_PER_MS, ERROR);
+        return new StepBudget(isLargest ? MAX_STEPS : timeoutMs * STEPS_PER_MS, Timeouts::error);
+    }
+
+    public static CommandError error() {
+        return new SearchError(ErrorCode.TIMEOUT, ERROR);
     }
 }

@@ -1,6 +1,8 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.query.Lexeme.Kind;
 import io.clusterjar.search.schema.Arguments;
 import java.util.Locale;
@@ -69,11 +71,11 @@ final class Attributes {
 
     private static void require(boolean isValid, String name, String value) {
         if (!isValid) {
-            throw new CommandError("Invalid value (" + value + ") for `" + name + "`");
+            throw new SearchError(ErrorCode.SYNTAX, "Invalid value (" + value + ") for `" + name + "`");
         }
     }
 
     private static CommandError invalid(String name) {
-        return new CommandError("Invalid attribute " + name);
+        return new SearchError(ErrorCode.OPTION_INVALID, "Invalid attribute " + name);
     }
 }

@@ -1,7 +1,8 @@
 package io.clusterjar.search.query;
 
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.geo.GeoUnit;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import org.jspecify.annotations.Nullable;
 
 /** The area of a geographic radius query. */
@@ -12,10 +13,10 @@ record Circle(double longitude, double latitude, double radius, GeoUnit unit) {
 
     Circle {
         if (!(Math.abs(longitude) <= MAX_LONGITUDE && Math.abs(latitude) <= MAX_LATITUDE)) {
-            throw new CommandError("Invalid GeoFilter lat/lon");
+            throw new SearchError(ErrorCode.SYNTAX, "Invalid GeoFilter lat/lon");
         }
         if (!(radius > 0)) {
-            throw new CommandError("Invalid GeoFilter radius");
+            throw new SearchError(ErrorCode.SYNTAX, "Invalid GeoFilter radius");
         }
     }
 

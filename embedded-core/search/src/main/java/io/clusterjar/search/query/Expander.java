@@ -1,6 +1,8 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.query.Clause.Operator;
 import io.clusterjar.search.schema.Field;
@@ -78,7 +80,7 @@ final class Expander {
         }
         boolean hasPhoneticField = node.fields.intersects(phoneticFields);
         if (phonetic != null && !hasPhoneticField) {
-            throw new CommandError("field does not support phonetics");
+            throw new SearchError(ErrorCode.QUERY_BAD, "field does not support phonetics");
         }
         if (options.expander.includes(Mode.PHONETIC) && (phonetic == null ? hasPhoneticField : phonetic)) {
             String sound = Phonetics.encode(word);

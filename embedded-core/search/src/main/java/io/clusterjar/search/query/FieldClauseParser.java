@@ -1,7 +1,8 @@
 package io.clusterjar.search.query;
 
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.geo.GeoUnit;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Shape;
 import io.clusterjar.search.query.Clause.Bound;
 import io.clusterjar.search.query.Clause.Operator;
@@ -37,7 +38,7 @@ final class FieldClauseParser {
         boolean isExclusive = text.startsWith("(");
         double value = Arguments.toDouble(isExclusive ? text.substring(1) : text);
         if (Double.isNaN(value)) {
-            throw new CommandError("Bad " + (isLower ? "lower" : "upper") + " range: " + text);
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Bad " + (isLower ? "lower" : "upper") + " range: " + text);
         }
         return new Bound(value, !isExclusive);
     }
@@ -157,7 +158,7 @@ final class FieldClauseParser {
         tokens.expect(Kind.CLOSE_BRACKET);
         Field field = fields.find(name, FieldType.GEO);
         if (unit == null) {
-            throw new CommandError("Invalid GeoFilter unit");
+            throw new SearchError(ErrorCode.SYNTAX, "Invalid GeoFilter unit");
         }
         Circle circle = new Circle(first.value(), second.value(), radius, unit);
         return new Node(field == null ? Operator.NONE : new Clause.Radius(field, circle));
@@ -201,6 +202,7 @@ final class FieldClauseParser {
                 return new Node(new Clause.Geometry(field, relation, tokens.parameter(parameter)));
             }
         }
-        throw new CommandError("Syntax error: Expecting a geoshape predicate at offset " + parameter.offset());
+        throw new SearchError(
+                ErrorCode.SYNTAX, "Syntax error: Expecting a geoshape predicate at offset " + parameter.offset());
     }
 }

@@ -1,6 +1,8 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Timeouts;
@@ -219,10 +221,10 @@ public final class Query {
 
     private void addDistanceName(String name) {
         if (index.schema().field(name) != null) {
-            throw new CommandError("Property `" + name + "` already exists in schema");
+            throw new SearchError(ErrorCode.INDEX_EXISTS, "Property `" + name + "` already exists in schema");
         }
         if (distanceNames.contains(name)) {
-            throw new CommandError("Property `" + name + "` specified more than once");
+            throw new SearchError(ErrorCode.FIELD_DUP, "Property `" + name + "` specified more than once");
         }
         distanceNames.add(name);
     }
@@ -260,8 +262,9 @@ public final class Query {
         if (options.dialect() == 1) {
             return null;
         }
-        throw new CommandError(
-                field == null ? "Unknown Field '" + name + "'" : "Field '" + name + "' is not a " + type + " field");
+        throw field == null
+                ? new SearchError(ErrorCode.SYNTAX, "Unknown Field '" + name + "'")
+                : new CommandError("Field '" + name + "' is not a " + type + " field");
     }
 
     /** Intersects the query with filters. They narrow the candidates of KNN, not its result. */

@@ -5,6 +5,8 @@ import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.command.geo.GeoUnit;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.SearchConfig;
 import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.schema.Arguments;
@@ -120,12 +122,12 @@ public final class QueryOptions {
 
     /** Rejects the scorer that FT.SEARCH and FT.AGGREGATE of Search 8.0 offer only as an unstable feature. */
     public void checkScorer() {
-        require(
-                scorer != Scorer.BM25STD_NORM
-                        || config.version() != SearchVersion.V8_0
-                        || config.allowsUnstableFeatures(),
-                "Scorer BM25STD.NORM is unavailable when `search-enable-unstable-features` is off."
-                        + " Enable it with `CONFIG SET search-enable-unstable-features yes`");
+        if (scorer == Scorer.BM25STD_NORM
+                && config.version() == SearchVersion.V8_0
+                && !config.allowsUnstableFeatures()) {
+            throw new CommandError("Scorer BM25STD.NORM is unavailable when `search-enable-unstable-features` is off."
+                    + " Enable it with `CONFIG SET search-enable-unstable-features yes`");
+        }
     }
 
     /** Reads the option at an index. Returns the index after it, or the same index if it is none of these options. */
@@ -147,20 +149,21 @@ public final class QueryOptions {
             case "BM25STD_TANH_FACTOR" -> tanhFactor = (double) values.nextLong(option, 1, MAX_TANH_FACTOR);
             case "LANGUAGE" -> {
                 language = Language.of(values.next(option));
-                require(language != null, "No such language");
+                require(language != null, ErrorCode.QUERY_BAD, "No such language");
             }
             case "DIALECT" -> {
                 values.nextOr("Need an argument for DIALECT");
                 long value = integer(args, index + 1);
                 require(
                         value >= 1 && value <= MAX_DIALECT,
+                        ErrorCode.PARSE_ARGS,
                         "DIALECT requires a non negative integer >=1 and <= " + MAX_DIALECT);
                 dialect = (int) value;
             }
             case "TIMEOUT" -> {
                 values.nextOr("Need argument for TIMEOUT");
                 timeoutMs = integer(args, index + 1);
-                require(timeoutMs >= 0, "TIMEOUT requires a non negative integer");
+                require(timeoutMs >= 0, ErrorCode.PARSE_ARGS, "TIMEOUT requires a non negative integer");
             }
             default -> {
                 return index;
@@ -179,7 +182,7 @@ public final class QueryOptions {
                     FieldClauseParser.bound(values.nextOr(error), true),
                     FieldClauseParser.bound(values.nextOr(error), false)));
         } else if (args.is(index, "geofilter")) {
-            require(values.rest().size() >= 5, "GEOFILTER requires 5 arguments");
+            require(values.rest().size() >= 5, ErrorCode.PARSE_ARGS, "GEOFILTER requires 5 arguments");
             radiusFilters.add(new RadiusFilter(values.next("<geo property>"), circle(values)));
         } else {
             return index;
@@ -194,17 +197,23 @@ public final class QueryOptions {
         String symbol = values.next("<unit>");
         GeoUnit unit = Circle.unitOf(symbol);
         if (unit == null) {
-            throw new CommandError("Unknown distance unit " + symbol);
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Unknown distance unit " + symbol);
         }
         return new Circle(longitude, latitude, radius, unit);
     }
 
     private void addParameters(List<String> pairs) {
-        require(parameters.isEmpty(), "Multiple PARAMS are not allowed. Parameters can be defined only once");
-        require(!pairs.isEmpty() && pairs.size() % 2 == 0, "Parameters must be specified in PARAM VALUE pairs");
+        require(
+                parameters.isEmpty(),
+                ErrorCode.ADD_ARGS,
+                "Multiple PARAMS are not allowed. Parameters can be defined only once");
+        require(
+                !pairs.isEmpty() && pairs.size() % 2 == 0,
+                ErrorCode.ADD_ARGS,
+                "Parameters must be specified in PARAM VALUE pairs");
         for (int i = 0; i < pairs.size(); i += 2) {
             if (parameters.put(pairs.get(i), pairs.get(i + 1)) != null) {
-                throw new CommandError("Duplicate parameter `" + pairs.get(i) + "`");
+                throw new SearchError(ErrorCode.ADD_ARGS, "Duplicate parameter `" + pairs.get(i) + "`");
             }
         }
     }
@@ -230,9 +239,9 @@ public final class QueryOptions {
         return Numbers.isLong(text, 0, text.length) ? Numbers.parseLong(text, 0, text.length) : -1;
     }
 
-    private static void require(boolean condition, String error) {
+    private static void require(boolean condition, ErrorCode code, String error) {
         if (!condition) {
-            throw new CommandError(error);
+            throw new SearchError(code, error);
         }
     }
 }

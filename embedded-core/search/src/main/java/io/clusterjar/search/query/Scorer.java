@@ -1,6 +1,7 @@
 package io.clusterjar.search.query;
 
-import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 
 /** The values of SCORER. {@link Scoring} has their formulas. */
 enum Scorer {
@@ -20,6 +21,6 @@ enum Scorer {
                 return scorer;
             }
         }
-        throw new CommandError("No such scorer " + name);
+        throw new SearchError(ErrorCode.QUERY_BAD, "No such scorer " + name);
     }
 }

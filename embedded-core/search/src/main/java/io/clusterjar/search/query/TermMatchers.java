@@ -2,6 +2,8 @@ package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.StepBudget;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Posting;
@@ -178,7 +180,9 @@ final class TermMatchers {
 
     private static void requireEmptyValues(boolean isIndexed) {
         if (!isIndexed) {
-            throw new CommandError("Use `INDEXEMPTY` in field creation in order to index and query for empty strings");
+            throw new SearchError(
+                    ErrorCode.SYNTAX,
+                    "Use `INDEXEMPTY` in field creation in order to index and query for empty strings");
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.query.Lexeme.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +105,10 @@ final class TokenReader {
     String parameter(Lexeme name) {
         String value = parameters.get(name.text());
         if (value == null) {
-            throw new CommandError("No such parameter `" + name.text() + "`");
+            throw new SearchError(
+                    ErrorCode.PARAM_NOT_FOUND,
+                    "No such parameter `" + name.text() + "`",
+                    "Parameter not found `" + name.text() + "`");
         }
         addBytes(value.length());
         return value;
@@ -114,7 +119,7 @@ final class TokenReader {
     }
 
     static CommandError error(String problem, Lexeme token) {
-        return new CommandError(problem + " at offset " + token.offset() + " near " + token.text());
+        return new SearchError(ErrorCode.SYNTAX, problem + " at offset " + token.offset() + " near " + token.text());
     }
 
     private void addBytes(int bytes) {

@@ -1,7 +1,8 @@
 package io.clusterjar.search.query;
 
-import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.schema.Field;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -43,7 +44,8 @@ final class VectorDraft implements Clause {
 
     void setDistanceName(String name) {
         if (distanceName != null) {
-            throw new CommandError(
+            throw new SearchError(
+                    ErrorCode.FIELD_DUP,
                     "Distance field was specified twice for vector query: " + distanceName + " and " + name);
         }
         distanceName = name;

@@ -3,6 +3,8 @@ package io.clusterjar.search.query;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.query.Lexeme.Kind;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.schema.Field;
@@ -71,6 +73,8 @@ record VectorParser(TokenReader tokens, FieldResolver fields) {
     }
 
     private static CommandError invalidNumber(String value, Lexeme parameter) {
-        return new CommandError("Invalid numeric value (" + value + ") for parameter `" + parameter.text() + "`");
+        return new SearchError(
+                ErrorCode.NUMERIC_VALUE_INVALID,
+                "Invalid numeric value (" + value + ") for parameter `" + parameter.text() + "`");
     }
 }

@@ -1,6 +1,7 @@
 package io.clusterjar.search.result;
 
-import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.schema.Arguments;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -87,7 +88,7 @@ final class HighlightOptions {
         }
         int count = count(args, clause);
         if (count > args.rest().size()) {
-            throw new CommandError(error(clause));
+            throw new SearchError(ErrorCode.PARSE_ARGS, error(clause));
         }
         List<String> names = args.rest().subList(0, count);
         args.skip(count);
@@ -98,7 +99,7 @@ final class HighlightOptions {
     private static int count(Arguments args, String clause) {
         double value = Arguments.toDouble(args.nextOr(error(clause)));
         if (value < 0 || value != (int) value) {
-            throw new CommandError(error(clause));
+            throw new SearchError(ErrorCode.PARSE_ARGS, error(clause));
         }
         return (int) value;
     }

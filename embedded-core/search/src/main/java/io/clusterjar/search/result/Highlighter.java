@@ -1,7 +1,8 @@
 package io.clusterjar.search.result;
 
 import io.clusterjar.engine.command.Call;
-import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
@@ -35,14 +36,16 @@ final class Highlighter {
         this.index = index;
         this.request = request;
         if (index.schema().onJson()) {
-            throw new CommandError("HIGHLIGHT/SUMMARIZE is not supported with JSON indexes");
+            throw new SearchError(ErrorCode.QUERY_BAD, "HIGHLIGHT/SUMMARIZE is not supported with JSON indexes");
         }
         if (index.schema().has(IndexOption.NOOFFSETS) || index.schema().has(IndexOption.NOHL)) {
-            throw new CommandError("Cannot use HIGHLIGHT/SUMMARIZE because NOOFSETS was specified at index level");
+            throw new SearchError(
+                    ErrorCode.QUERY_BAD,
+                    "Cannot use HIGHLIGHT/SUMMARIZE because NOOFSETS was specified at index level");
         }
         for (String name : request.highlights.fields()) {
             if (fieldOf(name) == null) {
-                throw new CommandError("No such property `" + name + "`");
+                throw new SearchError(ErrorCode.PROP_NOT_FOUND, "No such property `" + name + "`");
             }
         }
     }

@@ -57,7 +57,7 @@ public final class SearchCommands implements CommandGroup {
     /** Merges the answers of the shards and writes the reply. */
     public CallOutcome finish(Call call, SearchRequest request, List<ShardHits> shards) {
         if (call.reply().out().version() == 2 && shards.stream().anyMatch(ShardHits::isPartial)) {
-            throw new CommandError(Timeouts.ERROR); // RESP2 has no place for the warning.
+            throw Timeouts.error(); // RESP2 has no place for the warning.
         }
         write(call, request, shards);
         return call.reply().done();

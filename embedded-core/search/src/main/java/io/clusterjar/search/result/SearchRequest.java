@@ -3,6 +3,8 @@ package io.clusterjar.search.result;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.SearchConfig;
 import io.clusterjar.search.query.QueryOptions;
 import io.clusterjar.search.schema.Arguments;
@@ -64,7 +66,7 @@ public final class SearchRequest {
         }
         limit = Math.max(0, Math.min(limit, config.maxSearchResults() - offset));
         if (options.explainScore() && !withScores) {
-            throw new CommandError("EXPLAINSCORE must be accompanied with WITHSCORES");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "EXPLAINSCORE must be accompanied with WITHSCORES");
         }
     }
 
@@ -108,12 +110,15 @@ public final class SearchRequest {
                     throw new CommandError("FORMAT " + format + " is not supported");
                 }
             }
-            case "ADDSCORES", "WITHCURSOR" -> throw new CommandError(option + " is not supported on FT.SEARCH");
+            case "ADDSCORES", "WITHCURSOR" ->
+                throw new SearchError(ErrorCode.PARSE_ARGS, option + " is not supported on FT.SEARCH");
             case "GROUPBY", "APPLY" ->
-                throw new CommandError(
+                throw new SearchError(
+                        ErrorCode.PARSE_ARGS,
                         "option `" + option + "` is mutually exclusive with simple (i.e. search) options");
             default ->
-                throw new CommandError(
+                throw new SearchError(
+                        ErrorCode.ARG_UNRECOGNIZED,
                         "Unknown argument `" + texts.get(at) + "` at position " + (at - 2) + " for <main>");
         }
         return texts.size() - rest.rest().size();
@@ -121,17 +126,17 @@ public final class SearchRequest {
 
     private int parseLimit(Args args, int at, SearchConfig config) {
         if (at + 2 >= args.count()) {
-            throw new CommandError("LIMIT requires two arguments");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "LIMIT requires two arguments");
         }
         offset = count(args, at + 1);
         limit = count(args, at + 2);
         long max = config.maxSearchResults();
         if (limit == 0 && offset != 0) {
-            throw new CommandError("The `offset` of the LIMIT must be 0 when `num` is 0");
+            throw new SearchError(ErrorCode.LIMIT_OVER, "The `offset` of the LIMIT must be 0 when `num` is 0");
         } else if (limit > max) {
-            throw new CommandError("LIMIT exceeds maximum of " + max);
+            throw new SearchError(ErrorCode.LIMIT_OVER, "LIMIT exceeds maximum of " + max);
         } else if (offset > max) {
-            throw new CommandError("OFFSET exceeds maximum of " + max);
+            throw new SearchError(ErrorCode.LIMIT_OVER, "OFFSET exceeds maximum of " + max);
         }
         return at + 3;
     }
@@ -140,14 +145,14 @@ public final class SearchRequest {
         boolean isInteger = Numbers.isLong(args.buffer(), args.offset(at), args.length(at));
         long value = isInteger ? Numbers.parseLong(args.buffer(), args.offset(at), args.length(at)) : -1;
         if (value < 0) {
-            throw new CommandError("LIMIT needs two numeric arguments");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "LIMIT needs two numeric arguments");
         }
         return value;
     }
 
     private void parseSortBy(Arguments rest) {
         if (sortBy != null) {
-            throw new CommandError("Multiple SORTBY steps are not allowed");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Multiple SORTBY steps are not allowed");
         }
         sortBy = rest.nextOr("Bad SORTBY arguments");
         descending = !rest.accept("ASC") && rest.accept("DESC");

@@ -3,6 +3,8 @@ package io.clusterjar.search.result;
 import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
@@ -65,7 +67,7 @@ final class ShardSearch {
         String sortBy = request.sortBy;
         sortField = sortBy == null ? null : index.schema().field(sortBy);
         if (sortBy != null && sortField == null && !query.distanceNames().contains(sortBy)) {
-            throw new CommandError("Property `" + sortBy + "` not loaded nor in schema");
+            throw new SearchError(ErrorCode.PROP_NOT_FOUND, "Property `" + sortBy + "` not loaded nor in schema");
         }
         highlighter = request.highlights.isEmpty() ? null : new Highlighter(call, index, request);
     }
@@ -80,7 +82,7 @@ final class ShardSearch {
         isPartial = query.isPartial();
         boolean isLate = exceedsShortTimeout(vectors.steps());
         if (isLate && !request.options.returnsOnTimeout()) {
-            throw new CommandError(Timeouts.ERROR);
+            throw Timeouts.error();
         }
         VectorClause knn = query.knn();
         // The page of a KNN query is known only after the nearest documents of all shards are.

@@ -1,6 +1,8 @@
 package io.clusterjar.search.result;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.query.VectorClause;
@@ -19,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * speed are validated, but cannot change a result.
  */
 public final class VectorQueries implements VectorSearch {
-    private static final String INVALID_OPTION = "Invalid option";
-    private static final String INVALID_VALUE = "Invalid value was given";
+    private static final String BAD_PARAMETERS = "Error parsing vector similarity parameters";
     private static final String POLICY = "HYBRID_POLICY";
     private static final String BATCH_SIZE = "BATCH_SIZE";
     private static final String BRUTE_FORCE = "ADHOC_BF";
@@ -41,70 +42,103 @@ public final class VectorQueries implements VectorSearch {
     public void check(VectorClause clause) {
         VectorOptions options = index.vectors(clause.field()).options();
         if (clause.blob().length != options.blobBytes()) {
-            throw new CommandError("Error parsing vector similarity query: query vector blob size ("
-                    + clause.blob().length + ") does not match index's expected size (" + options.blobBytes() + ").");
+            throw new SearchError(
+                    ErrorCode.QUERY_BAD,
+                    "Error parsing vector similarity query: query vector blob size (" + clause.blob().length
+                            + ") does not match index's expected size (" + options.blobBytes() + ").");
         }
         if (clause.isRange() && clause.radius() < 0) {
-            throw new CommandError("Error parsing vector similarity query: negative radius ("
-                    + Datum.format(clause.radius()) + ") given in a range query");
+            throw new SearchError(
+                    ErrorCode.QUERY_BAD,
+                    "Error parsing vector similarity query: negative radius (" + Datum.format(clause.radius())
+                            + ") given in a range query");
         }
         Map<String, String> attributes = clause.attributes();
         attributes.forEach((name, value) -> checkAttribute(clause, options, name, value));
         if (BRUTE_FORCE.equalsIgnoreCase(attributes.get(POLICY))) {
-            require(!attributes.containsKey(BATCH_SIZE), "'batch size' is irrelevant for 'ADHOC_BF' policy");
-            require(!attributes.containsKey("EF_RUNTIME"), "'EF_RUNTIME' is irrelevant for 'ADHOC_BF' policy");
+            if (attributes.containsKey(BATCH_SIZE)) {
+                throw irrelevant(ErrorCode.ADHOC_BATCH_SIZE_IRRELEVANT, "batch size");
+            }
+            if (attributes.containsKey("EF_RUNTIME")) {
+                throw irrelevant(ErrorCode.ADHOC_EF_RUNTIME_IRRELEVANT, "EF_RUNTIME");
+            }
         }
     }
 
     private static void checkAttribute(VectorClause clause, VectorOptions options, String name, String value) {
         switch (name) {
             case "EF_RUNTIME" -> {
-                require(options.isHnsw() && !clause.isRange(), INVALID_OPTION);
-                require(isPositiveInteger(value), INVALID_VALUE);
+                requireOption(options.isHnsw() && !clause.isRange());
+                requireValue(isPositiveInteger(value));
             }
             case "EPSILON" -> {
-                require(options.isHnsw() || options.isVamana(), INVALID_OPTION);
-                require(clause.isRange(), "range query attributes were sent for a non-range query");
-                require(Arguments.toDouble(value) > 0, INVALID_VALUE);
+                requireOption(options.isHnsw() || options.isVamana());
+                require(
+                        clause.isRange(),
+                        ErrorCode.RANGE_ATTR_NON_RANGE,
+                        "range query attributes were sent for a non-range query");
+                requireValue(Arguments.toDouble(value) > 0);
             }
             case "SEARCH_WINDOW_SIZE", "SEARCH_BUFFER_CAPACITY" -> {
-                require(options.isVamana(), INVALID_OPTION);
-                require(isPositiveInteger(value), INVALID_VALUE);
+                requireOption(options.isVamana());
+                requireValue(isPositiveInteger(value));
             }
             case "USE_SEARCH_HISTORY" -> {
-                require(options.isVamana(), INVALID_OPTION);
-                require(Stream.of("ON", "OFF", "AUTO").anyMatch(value::equalsIgnoreCase), INVALID_VALUE);
+                requireOption(options.isVamana());
+                requireValue(Stream.of("ON", "OFF", "AUTO").anyMatch(value::equalsIgnoreCase));
             }
             case "SHARD_K_RATIO" -> {
-                require(!clause.isRange(), INVALID_OPTION);
+                requireOption(!clause.isRange());
                 double ratio = Arguments.toDouble(value);
-                require(ratio > 0 && ratio <= 1, "SHARD_K_RATIO must be greater than 0 and at most 1");
+                if (!(ratio > 0 && ratio <= 1)) {
+                    throw new CommandError(BAD_PARAMETERS + ": SHARD_K_RATIO must be greater than 0 and at most 1");
+                }
             }
             case BATCH_SIZE -> {
                 requireHybrid(clause);
-                require(isPositiveInteger(value), INVALID_VALUE);
+                requireValue(isPositiveInteger(value));
             }
             case POLICY -> {
                 requireHybrid(clause);
                 boolean known = value.equalsIgnoreCase(BRUTE_FORCE) || value.equalsIgnoreCase("BATCHES");
-                require(known, "invalid hybrid policy was given");
+                require(known, ErrorCode.HYBRID_POLICY_BAD, "invalid hybrid policy was given");
             }
-            default -> require(false, INVALID_OPTION);
+            default -> requireOption(false);
         }
     }
 
     private static void requireHybrid(VectorClause clause) {
-        require(clause.isHybrid(), "hybrid query attributes were sent for a non-hybrid query");
+        require(
+                clause.isHybrid(),
+                ErrorCode.HYBRID_ATTR_NON_HYBRID,
+                "hybrid query attributes were sent for a non-hybrid query");
     }
 
     private static boolean isPositiveInteger(String value) {
         return value.chars().allMatch(c -> c >= '0' && c <= '9') && Arguments.toDouble(value) > 0;
     }
 
-    private static void require(boolean condition, String reason) {
+    private static void requireOption(boolean condition) {
+        require(condition, ErrorCode.OPTION_INVALID, "Invalid option");
+    }
+
+    private static void requireValue(boolean condition) {
+        require(condition, ErrorCode.VALUE_BAD, "Invalid value was given");
+    }
+
+    private static void require(boolean condition, ErrorCode code, String reason) {
         if (!condition) {
-            throw new CommandError("Error parsing vector similarity parameters: " + reason);
+            throw badParameters(code, reason, reason);
         }
+    }
+
+    private static CommandError irrelevant(ErrorCode code, String attribute) {
+        String start = "'" + attribute + "' is irrelevant for ";
+        return badParameters(code, start + "'ADHOC_BF' policy", start + "the selected policy");
+    }
+
+    private static CommandError badParameters(ErrorCode code, String reason, String newerReason) {
+        return new SearchError(code, BAD_PARAMETERS + ": " + reason, newerReason + " (" + BAD_PARAMETERS + ")");
     }
 
     @Override

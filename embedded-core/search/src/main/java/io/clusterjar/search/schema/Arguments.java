@@ -4,6 +4,8 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import java.util.List;
 
 /**
@@ -44,10 +46,10 @@ public final class Arguments {
         return matches;
     }
 
-    /** Returns the next argument, or throws an error with the given text. */
+    /** Returns the next argument, or throws a {@link ErrorCode#PARSE_ARGS} error with the given text. */
     public String nextOr(String error) {
         if (!hasNext()) {
-            throw new CommandError(error);
+            throw new SearchError(ErrorCode.PARSE_ARGS, error);
         }
         return values.get(position++);
     }
@@ -100,6 +102,6 @@ public final class Arguments {
     }
 
     public static CommandError bad(String option, String reason) {
-        return new CommandError("Bad arguments for " + option + ": " + reason);
+        return new SearchError(ErrorCode.PARSE_ARGS, "Bad arguments for " + option + ": " + reason);
     }
 }

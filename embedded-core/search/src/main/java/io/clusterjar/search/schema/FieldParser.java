@@ -2,6 +2,8 @@ package io.clusterjar.search.schema;
 
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.json.path.JsonPath;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.text.Terms;
 import io.clusterjar.search.vector.VectorOptions;
 import java.util.Collections;
@@ -30,7 +32,7 @@ final class FieldParser {
         String identifier = in.next("SCHEMA");
         String name = in.accept("AS") ? in.nextOr("AS requires an argument") : identifier;
         if (schema.field(name) != null) {
-            throw new CommandError("Duplicate field in schema - " + name);
+            throw new SearchError(ErrorCode.QUERY_BAD, "Duplicate field in schema - " + name);
         }
         FieldType type = readType(name);
         switch (type) {
@@ -44,7 +46,9 @@ final class FieldParser {
             readSortOptions(type);
         }
         if (options.contains(FieldOption.NOINDEX) && options.contains(FieldOption.INDEXMISSING)) {
-            throw new CommandError("Field `" + name + "` cannot be defined with both `NOINDEX` and `INDEXMISSING`");
+            throw new SearchError(
+                    ErrorCode.PARSE_ARGS,
+                    "Field `" + name + "` cannot be defined with both `NOINDEX` and `INDEXMISSING`");
         }
         return new Field(
                 schema.fields().size(),
@@ -61,14 +65,14 @@ final class FieldParser {
 
     private FieldType readType(String name) {
         if (!in.hasNext()) {
-            throw new CommandError("Field `" + name + "` does not have a type");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Field `" + name + "` does not have a type");
         }
         for (FieldType type : FieldType.values()) {
             if (in.accept(type.name())) {
                 return type;
             }
         }
-        throw new CommandError("Invalid field type for field `" + name + "`");
+        throw new SearchError(ErrorCode.PARSE_ARGS, "Invalid field type for field `" + name + "`");
     }
 
     private void readTextOptions() {
@@ -85,9 +89,11 @@ final class FieldParser {
 
     private static void checkMatcher(String matcher) {
         if (!MATCHERS.contains(Terms.lowerCase(matcher))) {
-            throw new CommandError("Matcher Format: <2 chars algorithm>:<2 chars language>. Support algorithms: double"
-                    + " metaphone (dm). Supported languages: English (en), French (fr), Portuguese (pt) and Spanish"
-                    + " (es)");
+            throw new SearchError(
+                    ErrorCode.QUERY_BAD,
+                    "Matcher Format: <2 chars algorithm>:<2 chars language>. Support algorithms: double"
+                            + " metaphone (dm). Supported languages: English (en), French (fr), Portuguese (pt) and"
+                            + " Spanish (es)");
         }
     }
 
@@ -98,7 +104,8 @@ final class FieldParser {
                 separator = in.nextOr("SEPARATOR requires an argument");
                 if (separator.length() != 1) {
                     // The unexpanded %s is in Redis' message.
-                    throw new CommandError("Tag separator must be a single character. Got `%s`" + separator);
+                    throw new SearchError(
+                            ErrorCode.PARSE_ARGS, "Tag separator must be a single character. Got `%s`" + separator);
                 }
             } else if (!accept(FieldOption.CASESENSITIVE) && !acceptStringOption()) {
                 return;
@@ -150,7 +157,7 @@ final class FieldParser {
             return FieldMask.NONE;
         }
         if (schema.textFieldCount() == FieldMask.CAPACITY) {
-            throw new CommandError("Schema is limited to " + FieldMask.CAPACITY + " TEXT fields");
+            throw new SearchError(ErrorCode.LIMIT_OVER, "Schema is limited to " + FieldMask.CAPACITY + " TEXT fields");
         }
         return FieldMask.of(schema.textFieldCount());
     }
@@ -159,7 +166,8 @@ final class FieldParser {
         try {
             return JsonPath.compile(path);
         } catch (CommandError e) {
-            throw new CommandError(
+            throw new SearchError(
+                    ErrorCode.QUERY_BAD,
                     "Invalid JSONPath '" + path + "' in attribute '" + name + "' in index '" + schema.name() + "'");
         }
     }

@@ -1,6 +1,8 @@
 package io.clusterjar.search.schema;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Expression;
 import io.clusterjar.search.text.Language;
 import io.clusterjar.search.text.StopWords;
@@ -79,7 +81,7 @@ public final class Schema {
             }
         }
         if (!in.hasNext()) {
-            throw new CommandError("Fields arguments are missing");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Fields arguments are missing");
         }
         readFields(in);
         for (List<String> addition : statements.subList(1, statements.size())) {
@@ -125,7 +127,8 @@ public final class Schema {
         } else if (in.accept("INDEXALL")) {
             readIndexAll(in);
         } else {
-            throw new CommandError("Unknown argument `" + in.nextOr("No schema found") + "`");
+            throw new SearchError(
+                    ErrorCode.ARG_UNRECOGNIZED, "Unknown argument `" + in.nextOr("No schema found") + "`");
         }
     }
 
@@ -133,13 +136,13 @@ public final class Schema {
         if (in.accept("ENABLE")) {
             options.add(IndexOption.INDEXALL);
         } else if (!in.accept("DISABLE")) {
-            throw new CommandError("Invalid argument for `INDEXALL`, use ENABLE/DISABLE");
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Invalid argument for `INDEXALL`, use ENABLE/DISABLE");
         }
     }
 
     private static boolean isJson(String type) {
         if (!type.equalsIgnoreCase("JSON") && !type.equalsIgnoreCase("HASH")) {
-            throw new CommandError("Invalid rule type: " + type);
+            throw new SearchError(ErrorCode.ADD_ARGS, "Invalid rule type: " + type);
         }
         return type.equalsIgnoreCase("JSON");
     }
@@ -147,7 +150,7 @@ public final class Schema {
     private static Language toLanguage(String text) {
         Language language = Language.of(text);
         if (language == null) {
-            throw new CommandError("Invalid language");
+            throw new SearchError(ErrorCode.ADD_ARGS, "Invalid language");
         }
         return language;
     }
@@ -155,7 +158,7 @@ public final class Schema {
     private static double toScore(String text) {
         double score = Arguments.toDouble(text);
         if (!(score >= 0 && score <= 1)) {
-            throw new CommandError("Invalid score");
+            throw new SearchError(ErrorCode.ADD_ARGS, "Invalid score");
         }
         return score;
     }
@@ -170,7 +173,7 @@ public final class Schema {
     private void readFields(Arguments in) {
         while (in.hasNext()) {
             if (fields.size() == MAX_FIELDS) {
-                throw new CommandError("Schema is limited to " + MAX_FIELDS + " fields");
+                throw new SearchError(ErrorCode.LIMIT_OVER, "Schema is limited to " + MAX_FIELDS + " fields");
             }
             Field field = new FieldParser(this, in).parse();
             fields.add(field);

@@ -8,6 +8,8 @@ import io.clusterjar.json.value.JsonInteger;
 import io.clusterjar.json.value.JsonNull;
 import io.clusterjar.json.value.JsonNumber;
 import io.clusterjar.json.value.JsonValue;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -46,8 +48,10 @@ public final class VectorIndex {
      */
     public Point[] fromHash(Slice blob, boolean mayShare) {
         if (blob.length() != options.blobBytes()) {
-            throw new CommandError("Could not add vector with blob size " + blob.length() + " (expected size "
-                    + options.blobBytes() + ")");
+            throw new SearchError(
+                    ErrorCode.VECTOR_BLOB_SIZE_MISMATCH,
+                    "Could not add vector with blob size " + blob.length() + " (expected size " + options.blobBytes()
+                            + ")");
         }
         boolean shares = mayShare && options.type() == ElementType.FLOAT32;
         return new Point[] {shares ? Point.share(options, blob) : Point.decode(options, blob.toBytes())};
@@ -77,7 +81,9 @@ public final class VectorIndex {
             boolean shares = mayShare && isPackedFloats && options.type() == ElementType.FLOAT32;
             found.add(shares ? Point.share(options, array, blob) : Point.decode(options, blob));
         } else if (value != JsonNull.NULL) {
-            throw new CommandError("Invalid JSON type: " + value.typeName() + " cannot represent a VECTOR field");
+            throw new SearchError(
+                    ErrorCode.JSON_TYPE_INVALID,
+                    "Invalid JSON type: " + value.typeName() + " cannot represent a VECTOR field");
         }
     }
 
@@ -86,7 +92,9 @@ public final class VectorIndex {
             throw new CommandError("Empty array for vector field on JSON document");
         }
         if (array.size() != options.dimension()) {
-            throw new CommandError("Invalid vector length. Expected " + options.dimension() + ", got " + array.size());
+            throw new SearchError(
+                    ErrorCode.VECTOR_LEN_BAD,
+                    "Invalid vector length. Expected " + options.dimension() + ", got " + array.size());
         }
         ElementType type = options.type();
         byte[] blob = new byte[options.blobBytes()];

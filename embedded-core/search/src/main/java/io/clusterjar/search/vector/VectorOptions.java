@@ -4,6 +4,8 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.InvalidNumberException;
 import io.clusterjar.engine.util.Numbers;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import java.util.List;
 import java.util.Locale;
 
@@ -82,8 +84,11 @@ public record VectorOptions(
         }
         long count = integer(args.get(from + 1), 0, Long.MAX_VALUE, "number of parameters");
         if (count % 2 != 0) {
-            throw new CommandError("Bad number of arguments for vector similarity index: got " + count
-                    + " but expected even number as algorithm parameters (should be submitted as named arguments)");
+            throw new SearchError(
+                    ErrorCode.PARSE_ARGS,
+                    "Bad number of arguments for vector similarity index: got " + count
+                            + " but expected even number as algorithm parameters"
+                            + " (should be submitted as named arguments)");
         }
         int available = args.size() - from - 2;
         return parsePairs(algorithm, args.subList(from + 2, from + 2 + (int) Math.min(count, available)), count);
@@ -100,7 +105,8 @@ public record VectorOptions(
         for (int i = 0; i < pairs.size(); i += 2) {
             String name = pairs.get(i).toUpperCase(Locale.ROOT);
             if (!accepts(algorithm, name)) {
-                throw new CommandError("Bad arguments for algorithm " + algorithm + ": " + pairs.get(i));
+                throw new SearchError(
+                        ErrorCode.PARSE_ARGS, "Bad arguments for algorithm " + algorithm + ": " + pairs.get(i));
             }
             String subject = algorithm + " index `" + name + "`";
             if (i + 1 == pairs.size()) {
@@ -122,7 +128,7 @@ public record VectorOptions(
             }
         }
         if (pairs.size() < expected) {
-            throw new CommandError("Expected " + expected + " parameters but got " + pairs.size());
+            throw new SearchError(ErrorCode.PARSE_ARGS, "Expected " + expected + " parameters but got " + pairs.size());
         }
         if (type == null) {
             throw mandatory(algorithm, "TYPE");
@@ -197,11 +203,13 @@ public record VectorOptions(
     }
 
     private static CommandError bad(String subject, String reason) {
-        return new CommandError("Bad arguments for vector similarity " + subject + ": " + reason);
+        return new SearchError(ErrorCode.PARSE_ARGS, "Bad arguments for vector similarity " + subject + ": " + reason);
     }
 
     private static CommandError mandatory(Algorithm algorithm, String name) {
-        return new CommandError("Missing mandatory parameter: cannot create " + algorithm + " index without specifying "
-                + name + " argument");
+        return new SearchError(
+                ErrorCode.PARSE_ARGS,
+                "Missing mandatory parameter: cannot create " + algorithm + " index without specifying " + name
+                        + " argument");
     }
 }

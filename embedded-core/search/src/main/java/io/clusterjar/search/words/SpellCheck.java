@@ -5,6 +5,8 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Dictionaries;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
@@ -77,7 +79,7 @@ final class SpellCheck {
             } else if (args.is(at, "terms")) {
                 at = parseTerms(args, at);
             } else {
-                throw new CommandError("Unknown argument `" + args.text(at) + "`");
+                throw new SearchError(ErrorCode.ARG_UNRECOGNIZED, "Unknown argument `" + args.text(at) + "`");
             }
         }
     }

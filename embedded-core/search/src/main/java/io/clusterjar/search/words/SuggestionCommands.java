@@ -7,6 +7,8 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandGroup;
 import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.util.Bytes;
+import io.clusterjar.search.error.ErrorCode;
+import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Timeouts;
 import io.clusterjar.search.schema.Arguments;
 import io.clusterjar.search.words.Suggestions.Suggestion;
@@ -59,10 +61,12 @@ public final class SuggestionCommands implements CommandGroup {
             if (options.accept("INCR")) {
                 increments = true;
             } else if (options.accept("PAYLOAD")) {
-                String given = options.nextOr("Invalid payload: " + Arguments.MISSING);
+                String given = valueOf(options, "Invalid payload");
                 payload = given.isEmpty() ? null : given;
             } else {
-                throw new CommandError("Unknown argument `" + options.rest().get(0) + "`");
+                throw new SearchError(
+                        ErrorCode.ARG_UNRECOGNIZED,
+                        "Unknown argument `" + options.rest().get(0) + "`");
             }
         }
         Suggestions suggestions = call.write(1, Suggestions.class);
@@ -112,7 +116,7 @@ public final class SuggestionCommands implements CommandGroup {
             } else if (options.accept("WITHPAYLOADS")) {
                 withPayloads = true;
             } else if (options.accept("MAX")) {
-                max = parseMax(options.nextOr("MAX: " + Arguments.MISSING));
+                max = parseMax(valueOf(options, "MAX"));
             } else {
                 throw new CommandError(
                         "Unrecognized argument: " + options.rest().get(0));
@@ -150,5 +154,13 @@ public final class SuggestionCommands implements CommandGroup {
             }
         }
         return reply.done();
+    }
+
+    /** Returns the value of an option. Unlike in the commands of an index, the error has no code. */
+    private static String valueOf(Arguments options, String subject) {
+        if (!options.hasNext()) {
+            throw new CommandError(subject + ": " + Arguments.MISSING);
+        }
+        return options.next(subject);
     }
 }

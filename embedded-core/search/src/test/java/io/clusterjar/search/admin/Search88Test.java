@@ -52,6 +52,12 @@ class Search88Test {
             FT.AGGREGATE i * FILTER @z>0     | SEARCH_PROP_NOT_FOUND Property not loaded nor in pipeline: `z`
             FT.AGGREGATE i * APPLY f(1) AS y | SEARCH_EXPR Unknown function name 'f'
             FT.CONFIG SET ON_OOM maybe       | SEARCH_VALUE_BAD Invalid ON_OOM value
+            FT.AGGREGATE i * APPLY -@n AS y  | SEARCH_EXPR Syntax error at offset 0 near ''
+            FT.ALIASADD i i                  | SEARCH_ALIAS_CONFLICT Alias conflicts with an existing index name
+            FT.TAGVALS i t                   | SEARCH_ATTR_BAD Not a tag field
+            FT.CONFIG SET LOUD 1             | SEARCH_OPTION_INVALID Invalid option
+            FT.CONFIG SET GC_POLICY x        | SEARCH_OPTION_BAD Not modifiable at runtime
+            FT.AGGREGATE i * GROUPBY 2 @t @t | SEARCH_FIELD_DUP Property `t` specified more than once
             FT.CURSOR DEL i 1                | Cursor does not exist
             FT.ALIASDEL x                    | Alias does not exist
             FT.DEL i                         | ERR wrong number of arguments for 'FT.DEL' command
@@ -59,6 +65,29 @@ class Search88Test {
     void shouldWordAnErrorAsSearch88(String request, String error) {
         assertThatThrownBy(() -> run(request)).hasMessageEndingWith(error);
         assertThat(run("INFO errorstats")).contains("errorstat_" + error.split(" ")[0] + ":count=1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            *       | BATCH_SIZE 1                        | HYBRID_ATTR_NON_HYBRID
+            weather | HYBRID_POLICY x                     | HYBRID_POLICY_BAD
+            weather | HYBRID_POLICY ADHOC_BF BATCH_SIZE 1 | ADHOC_BATCH_SIZE_IRRELEVANT
+            weather | HYBRID_POLICY ADHOC_BF EF_RUNTIME 1 | ADHOC_EF_RUNTIME_IRRELEVANT
+            *       | EPSILON 1                           | RANGE_ATTR_NON_RANGE
+            """)
+    void shouldUseTheCodeOfAVectorAttribute(String filter, String attributes, String code) {
+        run("FT.CREATE graph SCHEMA t TEXT v VECTOR HNSW 6 TYPE INT8 DIM 2 DISTANCE_METRIC L2");
+        String query = filter + "=>[KNN 1 @v $q " + attributes + "]";
+
+        assertThatThrownBy(() -> client.execute("FT.SEARCH", "graph", query, "PARAMS", "2", "q", "AA", "DIALECT", "2"))
+                .hasMessageContaining("SEARCH_" + code + " ")
+                .hasMessageEndingWith("(Error parsing vector similarity parameters)");
+    }
+
+    @Test
+    void shouldKeepTheCodeWhenAnArgumentResemblesAnotherError() {
+        assertThatThrownBy(() -> client.execute("FT.SEARCH", "i", "*", "SCORER", "x: no such index"))
+                .hasMessageEndingWith("SEARCH_QUERY_BAD No such scorer x: no such index");
     }
 
     @Test

@@ -1,0 +1,36 @@
+package io.clusterjar.search.error;
+
+/** The codes with which errors begin in Search 8.8, without their prefix {@code SEARCH_}. */
+public enum ErrorCode {
+    INDEX_NOT_FOUND,
+    INDEX_EXISTS,
+    ALIAS_CONFLICT,
+    ARG_UNRECOGNIZED,
+    EXPR,
+    SYNTAX,
+    PROP_NOT_FOUND,
+    VALUE_NOT_FOUND,
+    PARAM_NOT_FOUND,
+    REDUCER_NOT_FOUND,
+    ATTR_BAD,
+    ADD_ARGS,
+    QUERY_BAD,
+    LIMIT_OVER,
+    OPTION_INVALID,
+    OPTION_BAD,
+    VALUE_BAD,
+    FIELD_DUP,
+    HYBRID_ATTR_NON_HYBRID,
+    HYBRID_POLICY_BAD,
+    ADHOC_BATCH_SIZE_IRRELEVANT,
+    ADHOC_EF_RUNTIME_IRRELEVANT,
+    RANGE_ATTR_NON_RANGE,
+    NUMERIC_VALUE_INVALID,
+    GEO_COORDINATES_INVALID,
+    JSON_TYPE_INVALID,
+    VECTOR_BLOB_SIZE_MISMATCH,
+    VECTOR_LEN_BAD,
+    TIMEOUT,
+    OOM,
+    PARSE_ARGS
+}
