@@ -524,7 +524,7 @@ public final class Dispatcher {
         long spentNs = execution.lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
         BlockingState state = request.client().blocking;
         boolean replied = outcome != Outcomes.WAITING; // a blocked command is counted when it gets its reply
-        if (replied && recordStats(request.command(), out, start, spentNs, call.isErrorCounted())) {
+        if (replied && recordStats(call, start, spentNs)) {
             onError(request, start, outermost);
         }
         capture.onCommand(request, replied ? start : -1, outermost, writes && call.hasChangedData());
@@ -579,17 +579,30 @@ public final class Dispatcher {
         }
     }
 
-    /** Updates the statistics of a command that has ended. Returns true if its reply is an error. */
+    /** Updates the statistics of a call that has ended. Returns true if its reply is an error. */
+    private boolean recordStats(EngineCall call, int start, long spentNs) {
+        RespWriter out = call.caller().out();
+        if (depth > 0 && calls.get(depth - 1).isDelegating()) {
+            return recordError(out, start, call.isErrorCounted());
+        }
+        return recordStats(call.command(), out, start, spentNs, call.isErrorCounted());
+    }
+
     private boolean recordStats(Command command, RespWriter out, int start, long spentNs, boolean counted) {
         command.calls++;
         command.recordDuration(spentNs, env.settings().latencyTracking);
         stats.commandsProcessed++;
-        boolean failed = out.length() > start && out.buffer()[start] == '-';
+        boolean failed = recordError(out, start, counted);
         if (failed) {
             command.failed++;
-            if (!counted) {
-                countError(out, start);
-            }
+        }
+        return failed;
+    }
+
+    private boolean recordError(RespWriter out, int start, boolean counted) {
+        boolean failed = out.length() > start && out.buffer()[start] == '-';
+        if (failed && !counted) {
+            countError(out, start);
         }
         return failed;
     }

@@ -41,6 +41,7 @@ public final class EngineCall implements Call {
     private long dirty;
     private boolean mayBlock;
     private boolean errorCounted;
+    private boolean delegating;
 
     EngineCall(
             NodeEnvironment env,
@@ -196,6 +197,20 @@ public final class EngineCall implements Call {
      */
     public void run(Caller caller, Command command, Args args) {
         dispatcher.call(caller, command, args);
+    }
+
+    /** Runs a nested command like {@link #run}, but the statistics count its call and its time only as this command. */
+    public void delegate(Command command, Args args) {
+        delegating = true;
+        try {
+            run(caller(), command, args);
+        } finally {
+            delegating = false;
+        }
+    }
+
+    boolean isDelegating() {
+        return delegating;
     }
 
     // ---- call context

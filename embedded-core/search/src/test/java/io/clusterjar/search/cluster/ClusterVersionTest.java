@@ -44,6 +44,23 @@ class ClusterVersionTest {
     }
 
     @Test
+    void shouldCountACommandOnlyOnTheNodeOfItsClient() {
+        cluster.masters().forEach(node -> run(node, "CONFIG RESETSTAT"));
+
+        run(asked, "FT.AGGREGATE items * GROUPBY 1 @colour");
+        run(asked, "FT.ALIASADD goods items");
+        assertThatThrownBy(() -> run(asked, "FT.SEARCH items * SORTBY none")).hasMessageContaining("not loaded");
+
+        assertThat(run(asked, "INFO commandstats").toString())
+                .containsIgnoringCase("ft.aggregate:calls=1,")
+                .containsIgnoringCase("ft.aliasadd:calls=1,")
+                .containsPattern("(?i)ft.search:calls=1,.*failed_calls=1");
+        assertThat(run(other, "INFO commandstats").toString())
+                .contains("_shard.read:calls=", "_shard.write:calls=1,")
+                .doesNotContainIgnoringCase("cmdstat_ft.");
+    }
+
+    @Test
     void shouldDeleteDocumentsOnTheirOwnShards() {
         try (LocalClient client = cluster.client()) {
             for (int n = 0; n < Shop.ITEMS; n++) {

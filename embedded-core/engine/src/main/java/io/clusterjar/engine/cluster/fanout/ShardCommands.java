@@ -133,7 +133,7 @@ final class ShardCommands implements CommandGroup {
         engineCall.session().setDatabase(db.index());
         step = new Step(slots.isEmpty() ? own : slots, excluded, !slots.isEmpty(), engineCall.caller());
         try {
-            engineCall.run(engineCall.caller(), command, request);
+            engineCall.delegate(command, request);
         } finally {
             step = null;
             engineCall.session().setDatabase(selected);
