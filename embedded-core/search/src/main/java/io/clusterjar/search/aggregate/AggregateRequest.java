@@ -7,6 +7,7 @@ import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.SearchConfig;
 import io.clusterjar.search.query.QueryOptions;
 import io.clusterjar.search.schema.Arguments;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -31,6 +32,7 @@ public final class AggregateRequest {
     private final String query;
     private final QueryOptions options;
     private final List<Step> steps;
+    private final Set<String> hiddenColumns = new HashSet<>();
     private boolean addsScores;
     private boolean countsAll;
     private boolean withCursor;
@@ -118,6 +120,32 @@ public final class AggregateRequest {
     /** Returns true if the request opens a cursor. */
     public boolean withCursor() {
         return withCursor;
+    }
+
+    /** Leaves the fields that only SORTBY reads out of the reply, as FT.HYBRID does. */
+    public void hideSortOnlyFields() {
+        Set<String> sorted = new HashSet<>();
+        Set<String> requested = new HashSet<>();
+        for (Step step : steps) {
+            if (step instanceof Step.Arrange arrange) {
+                arrange.keys().forEach(key -> sorted.add(key.property()));
+            } else if (step instanceof Step.Load load) {
+                load.sources().forEach(source -> requested.add(source.name()));
+            } else if (step instanceof Step.Apply apply) {
+                requested.add(apply.name());
+                requested.addAll(apply.expression().properties());
+            } else if (step instanceof Step.Filter filter) {
+                requested.addAll(filter.expression().properties());
+            } else {
+                return; // After LOAD * or GROUPBY, every column is requested.
+            }
+        }
+        hiddenColumns.addAll(sorted);
+        hiddenColumns.removeAll(requested);
+    }
+
+    Set<String> hiddenColumns() {
+        return hiddenColumns;
     }
 
     String query() {

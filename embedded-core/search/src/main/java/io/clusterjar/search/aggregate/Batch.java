@@ -5,7 +5,6 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.expression.ExpressionException;
 import io.clusterjar.search.index.SearchConfig;
-import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.index.Timeouts;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +16,7 @@ public final class Batch {
     private final List<List<Map.Entry<String, Datum>>> rows = new ArrayList<>();
     private final List<String> warnings;
     private final List<Map.Entry<String, Long>> stageCounts;
-    private final SearchVersion version;
+    private final boolean countsAhead;
     private long countAtFirstRow;
     private final long countAtEnd;
     private boolean isLast;
@@ -30,7 +29,7 @@ public final class Batch {
      * @throws CommandError for any other failure
      */
     Batch(Pipeline pipeline, long maxRows, Work work, SearchConfig config, boolean warnsOfTimeout) {
-        version = config.version();
+        countsAhead = pipeline.countsAhead();
         warnings = new ArrayList<>(pipeline.warnings());
         if (warnings.contains(Timeouts.ERROR) && !warnsOfTimeout) {
             throw Timeouts.error();
@@ -48,7 +47,7 @@ public final class Batch {
             if (rows.isEmpty()) {
                 throw failure.error();
             }
-            endWithWarning(version.errorText(failure.error()));
+            endWithWarning(config.version().errorText(failure.error()));
         } catch (CommandError failure) {
             boolean keepsRows = warnsOfTimeout || (!rows.isEmpty() && !config.failsOnTimeout());
             if (!work.isAborted() || !keepsRows) {
@@ -112,7 +111,7 @@ public final class Batch {
     public void write(Reply reply) {
         if (reply.out().version() == 2) {
             reply.array(1L + rows.size());
-            reply.integer(version == SearchVersion.V8_0 ? countAtFirstRow : countAtEnd);
+            reply.integer(countsAhead ? countAtEnd : countAtFirstRow);
             rows.forEach(row -> writeFields(reply, row));
             return;
         }

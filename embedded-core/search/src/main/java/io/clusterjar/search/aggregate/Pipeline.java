@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,8 @@ final class Pipeline {
     private final Work work;
     private final boolean countsAll;
     private final boolean filterLowersCount;
+    private final boolean countsAhead;
+    private final Set<String> hiddenColumns;
     private final Map<String, Integer> columnPositions = new LinkedHashMap<>();
     private final List<String> warnings;
     private final List<CountedStage> stages = new ArrayList<>();
@@ -55,7 +58,10 @@ final class Pipeline {
         this.work = work;
         countsAll = request.countsAll();
         filterLowersCount = countsAll || version != SearchVersion.V8_0;
+        hiddenColumns = request.hiddenColumns();
         shards.forEach(shard -> shard.columns().forEach(this::addColumn));
+        boolean isBare = request.steps().isEmpty() && columnPositions.isEmpty();
+        countsAhead = version != SearchVersion.V8_0 && !isBare;
         warnings = shards.stream()
                 .flatMap(shard -> shard.warnings().stream())
                 .distinct()
@@ -83,6 +89,7 @@ final class Pipeline {
         }
         row.fields().values().forEach(work::read);
         List<Map.Entry<String, Datum>> fields = new ArrayList<>(row.fields().entrySet());
+        fields.removeIf(field -> hiddenColumns.contains(field.getKey()));
         fields.sort(Comparator.comparingInt(field -> columnPositions.getOrDefault(field.getKey(), 0)));
         return fields;
     }
@@ -93,6 +100,11 @@ final class Pipeline {
      */
     long count() {
         return count;
+    }
+
+    /** Returns true if the count that precedes the rows in RESP2 covers all of them, and not only the first. */
+    boolean countsAhead() {
+        return countsAhead;
     }
 
     void resetCount() {

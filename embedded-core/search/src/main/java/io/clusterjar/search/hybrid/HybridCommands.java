@@ -154,7 +154,9 @@ public final class HybridCommands implements CommandGroup {
     }
 
     private AggregateRequest aggregation(HybridRequest request, Set<String> keys) {
-        return AggregateRequest.parse(request.aggregation(keys), 2, indexes.config());
+        AggregateRequest aggregation = AggregateRequest.parse(request.aggregation(keys), 2, indexes.config());
+        aggregation.hideSortOnlyFields();
+        return aggregation;
     }
 
     private Metric metric(Call call, HybridRequest request) {
