@@ -4,9 +4,11 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.expression.Datum;
+import io.clusterjar.search.expression.Expression;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Timeouts;
+import io.clusterjar.search.query.Evidence;
 import io.clusterjar.search.query.Match;
 import io.clusterjar.search.query.Query;
 import io.clusterjar.search.query.VectorClause;
@@ -72,13 +74,14 @@ final class ShardStep {
         if (query.isPartial() && !request.withCursor()) {
             work.renew(call, request.options().budget());
         }
+        Evidence evidence = plan.readsTerms() && !matches.isEmpty() ? query.evidence(new VectorQueries(index)) : null;
         long needed = knn == null && !request.countsAll() ? rowsToRead() : Long.MAX_VALUE;
         for (Match match : matches.subList(0, (int) Math.min(needed, matches.size()))) {
             Map<String, Datum> fields = fields(match);
             if (plan.loadsAll() && !plan.isGrouped()) {
                 columns.addAll(fields.keySet());
             }
-            List<String> terms = plan.readsTerms() ? terms(match) : List.of();
+            List<String> terms = evidence == null ? List.of() : terms(evidence, match);
             double distance = knn == null ? 0 : match.distances().getOrDefault(knn.distanceName(), 0.0);
             rows.add(new ShardRows.Document(fields, terms, distance));
         }
@@ -116,8 +119,10 @@ final class ShardStep {
         return fields;
     }
 
-    private List<String> terms(Match match) {
-        List<String> terms = List.copyOf(match.terms());
+    private List<String> terms(Evidence evidence, Match match) {
+        List<String> terms = evidence.terms(match).stream()
+                .limit(Expression.MAX_MATCHED_TERMS)
+                .toList();
         work.allocate((long) Long.BYTES * terms.size());
         return terms;
     }

@@ -19,6 +19,9 @@ public final class Expression {
     /** The most work for one document or row. A step is one operand, or 16 bytes of one. */
     public static final long MAX_STEPS = 10_000_000;
 
+    /** The most terms that {@code matched_terms} returns. */
+    public static final int MAX_MATCHED_TERMS = 100;
+
     /** The document or row that an expression reads. */
     public interface Scope {
         /** Returns the value of a property, named without its {@code @}, or null if it is absent. */

@@ -9,7 +9,6 @@ import java.util.List;
 /** The functions on strings of bytes. Each takes time in proportion to its input and output. */
 final class StringFunctions {
     private static final int LETTERS = 26;
-    private static final int MAX_MATCHED_TERMS = 100;
 
     private StringFunctions() {}
 
@@ -128,7 +127,7 @@ final class StringFunctions {
     static Datum firstTerms(List<String> terms, Datum limit) {
         long count = (long) limit.number().orElse(0);
         List<Datum> first = terms.stream()
-                .limit(count <= 0 ? MAX_MATCHED_TERMS : Math.min(count, MAX_MATCHED_TERMS))
+                .limit(count <= 0 ? Expression.MAX_MATCHED_TERMS : Math.min(count, Expression.MAX_MATCHED_TERMS))
                 .map(Datum::of)
                 .toList();
         return first.isEmpty() ? Datum.NULL : new Datum.Items(first);

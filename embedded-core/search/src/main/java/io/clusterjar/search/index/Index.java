@@ -225,9 +225,15 @@ public final class Index {
         return data(field).withinRadius(longitude, latitude, meters, budget);
     }
 
-    /** Returns the documents whose shape has a relation to a shape in well-known text. */
-    public List<Document> shapes(Field field, Shape.Relation relation, String wkt, StepBudget budget) {
-        return data(field).shapes(relation, Shape.parse(wkt, field), budget);
+    /** Returns the documents whose shape has a relation to another shape. */
+    public List<Document> shapes(Field field, Shape.Relation relation, Shape other, StepBudget budget) {
+        return data(field).shapes(relation, other, budget);
+    }
+
+    /** Returns true if {@link #shapes} contains a document. */
+    public boolean hasShape(Document document, Field field, Shape.Relation relation, Shape other, StepBudget budget) {
+        FieldData.PlacedShape placed = data(field).shapes.find(document.id());
+        return placed != null && placed.shape().is(relation, other, budget);
     }
 
     /** Returns the documents that lack a field with {@code INDEXMISSING}. */

@@ -34,7 +34,7 @@ public final class Shape {
      *
      * @throws CommandError if the text is anything else, or has no single meaning on the globe
      */
-    static Shape parse(String wkt, Field field) {
+    public static Shape parse(String wkt, Field field) {
         return parse(wkt, field.has(FieldOption.FLAT));
     }
 

@@ -1,6 +1,7 @@
 package io.clusterjar.search.query;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The evidence that a document matches a node of the query. Scores, proximity and highlights derive from it. */
@@ -10,6 +11,17 @@ sealed interface Hit {
     Hit ABSENT = new Value(0, null, 0);
 
     double weight();
+
+    /** Visits the hits that are not groups, in the order of the operands. */
+    default void forEachLeaf(Consumer<Hit> action) {
+        if (this instanceof Group group) {
+            for (Hit child : group.children()) {
+                child.forEachLeaf(action);
+            }
+        } else {
+            action.accept(this);
+        }
+    }
 
     /**
      * A word or a tag.

@@ -2,27 +2,39 @@ package io.clusterjar.search.query;
 
 import io.clusterjar.search.index.Document;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Consumer;
 
-/** A document that matches a query. */
+/** A document that matches a query. It does not keep its hits; {@link Evidence} finds them again. */
 public final class Match {
+    private static final double[] NO_DISTANCES = {};
 
     private final Document document;
-    private final Hit hit;
     private final Scoring scoring;
     private final double score;
-    private final Hit knn;
+    private final List<String> distanceNames;
+    private final double[] distances;
 
-    /** Takes the hit of the KNN clause apart from the others, because it has no part in the score. */
-    Match(Document document, Hit hit, Hit knn, Scoring scoring, boolean isScored) {
+    /** One bit for each distance that is set. {@link QueryLimits#MAX_VECTOR_CLAUSES} bits are enough. */
+    private long yielded;
+
+    Match(Document document, double score, Scoring scoring, List<String> distanceNames) {
         this.document = document;
-        this.hit = hit;
-        this.knn = knn;
+        this.score = score;
         this.scoring = scoring;
-        score = isScored ? scoring.score(document, hit, null) : 0;
+        this.distanceNames = distanceNames;
+        distances = distanceNames.isEmpty() ? NO_DISTANCES : new double[distanceNames.size()];
+    }
+
+    /** Copies the named distances from a hit and its operands. */
+    void addDistances(Hit hit) {
+        hit.forEachLeaf(leaf -> {
+            if (leaf instanceof Hit.Value value && value.distanceName() != null) {
+                int at = distanceNames.indexOf(value.distanceName());
+                distances[at] = value.distance();
+                yielded |= 1L << at;
+            }
+        });
     }
 
     public Document document() {
@@ -36,40 +48,12 @@ public final class Match {
 
     /** Returns the distances that the matching vector clauses yield, by name. */
     public Map<String, Double> distances() {
-        Map<String, Double> distances = new LinkedHashMap<>();
-        Consumer<Hit> collector = leaf -> {
-            if (leaf instanceof Hit.Value value && value.distanceName() != null) {
-                distances.put(value.distanceName(), value.distance());
+        Map<String, Double> byName = new LinkedHashMap<>();
+        for (int at = 0; at < distances.length; at++) {
+            if ((yielded & (1L << at)) != 0) {
+                byName.put(distanceNames.get(at), distances[at]);
             }
-        };
-        collector.accept(knn);
-        forEachLeaf(hit, collector);
-        return distances;
-    }
-
-    /** Returns the terms of the index that matched. Stems, sounds and synonym groups have their prefix. */
-    public Set<String> terms() {
-        Set<String> terms = new LinkedHashSet<>();
-        forEachLeaf(hit, leaf -> {
-            if (leaf instanceof Hit.Term term && !term.isTag()) {
-                terms.add(term.text());
-            }
-        });
-        return terms;
-    }
-
-    /** Returns the calculation of the score. */
-    public Explanation explanation() {
-        return scoring.explain(document, hit);
-    }
-
-    private static void forEachLeaf(Hit hit, Consumer<Hit> action) {
-        if (hit instanceof Hit.Group group) {
-            for (Hit child : group.children()) {
-                forEachLeaf(child, action);
-            }
-        } else {
-            action.accept(hit);
         }
+        return byName;
     }
 }

@@ -10,44 +10,41 @@ import java.util.function.LongPredicate;
 final class MatchList {
 
     private static final int STEP_BYTES = 1024 * 1024;
-    private static final int OBJECT_BYTES = 48;
+    private static final int MATCH_BYTES = 64;
 
     private final List<Match> matches = new ArrayList<>();
     private final Scoring scoring;
     private final boolean isScored;
+    private final List<String> distanceNames;
     private final LongPredicate hasMemoryFor;
     private long usedBytes;
     private long grantedBytes = STEP_BYTES;
 
-    MatchList(Scoring scoring, boolean isScored, LongPredicate hasMemoryFor) {
+    MatchList(Scoring scoring, boolean isScored, List<String> distanceNames, LongPredicate hasMemoryFor) {
+        this.distanceNames = distanceNames;
         this.scoring = scoring;
         this.isScored = isScored;
         this.hasMemoryFor = hasMemoryFor;
     }
 
+    /** Takes the hit of the KNN clause apart from the others, because it has no part in the score. */
     void add(Document document, Hit hit, Hit knn) {
-        usedBytes += OBJECT_BYTES + bytesOf(hit);
+        usedBytes += MATCH_BYTES + (long) Double.BYTES * distanceNames.size();
         if (usedBytes > grantedBytes) {
             grantedBytes = usedBytes + STEP_BYTES;
             if (!hasMemoryFor.test(grantedBytes)) {
                 throw CommandError.outOfMemory();
             }
         }
-        matches.add(new Match(document, hit, knn, scoring, isScored));
+        Match match = new Match(document, isScored ? scoring.score(document, hit, null) : 0, scoring, distanceNames);
+        if (!distanceNames.isEmpty()) {
+            match.addDistances(knn);
+            match.addDistances(hit);
+        }
+        matches.add(match);
     }
 
     List<Match> toList() {
         return matches;
-    }
-
-    private static long bytesOf(Hit hit) {
-        long bytes = OBJECT_BYTES;
-        if (hit instanceof Hit.Group group) {
-            bytes += OBJECT_BYTES; // The list of children.
-            for (Hit child : group.children()) {
-                bytes += bytesOf(child);
-            }
-        }
-        return bytes;
     }
 }

@@ -13,7 +13,7 @@ interface Matcher {
     /** The candidate after the last one. */
     int END = Integer.MAX_VALUE;
 
-    /** Returns an upper bound of the number of candidates that is known without any work. */
+    /** Returns an upper bound of the number of matches that is known without any work. */
     long bound();
 
     /** Returns about the number of candidates. The work and the result need not exceed the limit. */

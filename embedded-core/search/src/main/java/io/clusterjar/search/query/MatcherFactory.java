@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.engine.command.geo.Sphere;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.Shape;
 import io.clusterjar.search.query.Clause.Bound;
 import io.clusterjar.search.query.Clause.Operator;
 import io.clusterjar.search.schema.Field;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,12 +28,14 @@ final class MatcherFactory {
     private final VectorSearch vectors;
     private final StepBudget budget;
     private final TermMatchers terms;
+    private final ListAllowance lists;
 
-    MatcherFactory(Index index, QueryOptions options, VectorSearch vectors) {
+    MatcherFactory(Index index, QueryOptions options, VectorSearch vectors, StepBudget budget) {
         this.index = index;
         this.options = options;
         this.vectors = vectors;
-        budget = options.budget();
+        this.budget = budget;
+        lists = new ListAllowance(index.documents(), budget);
         terms = new TermMatchers(index, budget);
     }
 
@@ -77,8 +81,8 @@ final class MatcherFactory {
             return union("TAG", alternatives, options.scoresTags ? weight : 0);
         }
         if (clause instanceof VectorDraft draft) {
-            VectorClause range = draft.finish(node);
-            return profiled("METRIC - VECTOR DISTANCE", neighbors(range, vectors.within(range), weight), List.of());
+
+            return profiled("METRIC - VECTOR DISTANCE", vectorRange(draft.finish(node), weight), List.of());
         }
         return profiled(typeOf(clause), values(clause, new Hit.Value(weight, null, 0)), List.of());
     }
@@ -179,18 +183,32 @@ final class MatcherFactory {
 
     private Matcher values(Clause clause, Hit hit) {
         if (clause instanceof Clause.Range range) {
-            return new RangeMatcher(source(range), index.documents().size(), hit, budget);
+            return new RangeMatcher(source(range), index.documents().size(), hit, lists, budget);
         }
         if (clause instanceof Clause.Radius radius) {
-            return new RangeMatcher(source(radius), index.documents().size(), hit, budget);
+            return new RangeMatcher(source(radius), index.documents().size(), hit, lists, budget);
         }
         if (clause instanceof Clause.Geometry shape) {
-            return list(index.shapes(shape.field(), shape.relation(), shape.wellKnownText(), budget).stream(), hit);
+            Field field = shape.field();
+            Shape other = Shape.parse(shape.wellKnownText(), field);
+            return lists.keepOrScan(
+                    list(index.shapes(field, shape.relation(), other, budget).stream(), hit),
+                    Integer.BYTES,
+                    document -> index.hasShape(document, field, shape.relation(), other, budget) ? hit : null);
         }
         if (clause instanceof Clause.Missing missing) {
             return new PostingsMatcher<>(index.missing(missing.field()), document -> hit, budget);
         }
         return list(((Clause.Keys) clause).keys().stream().map(index::document).filter(Objects::nonNull), hit);
+    }
+
+    private Matcher vectorRange(VectorClause range, double weight) {
+        IntToDoubleFunction distances = index.vectors(range.field()).distancesWithin(range.blob(), range.radius());
+        return lists.keepOrScan(
+                neighbors(range, vectors.within(range), weight), ListAllowance.NEIGHBOR_BYTES, document -> {
+                    double distance = distances.applyAsDouble(document.id());
+                    return Double.isNaN(distance) ? null : new Hit.Value(weight, range.distanceName(), distance);
+                });
     }
 
     private Matcher list(Stream<Document> documents, Hit hit) {

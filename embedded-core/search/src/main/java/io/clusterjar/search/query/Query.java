@@ -1,6 +1,7 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.error.ErrorCode;
 import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Document;
@@ -31,6 +32,7 @@ public final class Query {
     private final Index index;
     private final QueryOptions options;
     private final Node root;
+    private final Scoring scoring;
     private final List<VectorClause> vectorClauses = new ArrayList<>();
     private final List<String> distanceNames = new ArrayList<>();
     private final List<Word> words = new ArrayList<>();
@@ -42,6 +44,7 @@ public final class Query {
         this.index = index;
         this.options = options;
         this.root = root;
+        scoring = new Scoring(options, index.documents().size(), index.averageLength());
         collect(root);
         LanguageCheck.check(index, options, root);
     }
@@ -79,7 +82,7 @@ public final class Query {
         return Collections.unmodifiableList(words);
     }
 
-    /** Returns the warnings of {@link #run} or {@link #runUntilTimeout}. */
+    /** Returns the warnings of {@link #runUntilTimeout}. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (isPartial) {
@@ -107,35 +110,18 @@ public final class Query {
     }
 
     /**
-     * Returns the matches by ascending document number.
+     * Returns the matches by ascending document number. If {@link QueryOptions#returnsOnTimeout}, a timeout ends them
+     * early. The options then have a new budget, and the caller must report the {@link #warnings} or fail.
      *
      * @param isVisible excludes documents, which KNN then does not count as neighbours
      * @param hasMemoryFor returns true if the request may use a number of bytes
      */
-    public List<Match> run(
-            VectorSearch vectors, boolean isScored, Predicate<Document> isVisible, LongPredicate hasMemoryFor) {
-        return run(vectors, isScored, isVisible, hasMemoryFor, false);
-    }
-
-    /**
-     * Runs like {@link #run}, but returns the matches before a timeout if {@link QueryOptions#returnsOnTimeout}. The
-     * options then have a new budget, and the caller must report the {@link #warnings} or fail.
-     */
     public List<Match> runUntilTimeout(
             VectorSearch vectors, boolean isScored, Predicate<Document> isVisible, LongPredicate hasMemoryFor) {
-        return run(vectors, isScored, isVisible, hasMemoryFor, options.returnsOnTimeout());
-    }
-
-    private List<Match> run(
-            VectorSearch vectors,
-            boolean isScored,
-            Predicate<Document> isVisible,
-            LongPredicate hasMemoryFor,
-            boolean mayBePartial) {
         vectorClauses.forEach(vectors::check);
-        MatcherFactory factory = new MatcherFactory(index, options, vectors);
-        Scoring scoring = new Scoring(options, index.documents().size(), index.averageLength());
-        MatchList matches = new MatchList(scoring, isScored, hasMemoryFor);
+        MatcherFactory factory = new MatcherFactory(index, options, vectors, options.budget());
+
+        MatchList matches = new MatchList(scoring, isScored, distanceNames, hasMemoryFor);
         VectorClause knn = knn();
         Matcher matcher = null;
         try {
@@ -148,7 +134,7 @@ public final class Query {
                 addNearest(vectors, knn, candidates.build().toArray(), matches);
             }
         } catch (CommandError failure) {
-            if (!mayBePartial || !options.budget().isExhausted()) {
+            if (!options.returnsOnTimeout() || !options.budget().isExhausted()) {
                 throw failure;
             }
             isPartial = true;
@@ -163,6 +149,17 @@ public final class Query {
         return matches.toList();
     }
 
+    /** Returns the evidence for the matches of {@link #runUntilTimeout}. */
+    public Evidence evidence(VectorSearch vectors) {
+        // The timeout has already covered this work, which repeats a part of the first evaluation.
+        StepBudget budget = Timeouts.budget(0);
+        VectorClause knn = knn();
+        Matcher matcher = knn != null && !knn.isHybrid()
+                ? new PostingsMatcher<>(index.documents(), document -> new Hit.Value(1, null, 0), budget)
+                : new MatcherFactory(index, options, vectors, budget).create(knn == null ? root : filterOf(knn));
+        return new Evidence(matcher, scoring);
+    }
+
     private Node filterOf(VectorClause knn) {
         return knn.isHybrid() ? root.children.get(0) : new Node(Operator.ALL);
     }
@@ -170,7 +167,7 @@ public final class Query {
     private void addNearest(VectorSearch vectors, VectorClause knn, int[] candidates, MatchList matches) {
         VectorSearch.Neighbors nearest = vectors.nearest(knn, candidates);
         // A matcher runs once. A second one supplies the hits of the few documents that remain.
-        MatcherFactory factory = new MatcherFactory(index, options, vectors);
+        MatcherFactory factory = new MatcherFactory(index, options, vectors, options.budget());
         Matcher again = factory.create(filterOf(knn));
         forEachMatch(factory.neighbors(knn, nearest, 1), document -> true, (document, distance) -> {
             Hit hit = knn.isHybrid() ? Objects.requireNonNull(again.match(document)) : distance;

@@ -14,7 +14,7 @@ final class QueryLimits {
 
     static final int MAX_PATTERN_BYTES = 1024;
 
-    /** Each vector clause holds a copy of its parameter and the distances of its matches. */
+    /** Each vector clause holds a copy of its parameter and can add a distance to each {@link Match}. */
     static final int MAX_VECTOR_CLAUSES = 64;
 
     private QueryLimits() {}

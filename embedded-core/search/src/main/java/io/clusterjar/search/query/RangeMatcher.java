@@ -25,10 +25,12 @@ final class RangeMatcher implements Matcher {
     private final Source source;
     private final long bound;
     private final Hit hit;
+    private final ListAllowance lists;
     private final StepBudget budget;
     private @Nullable Matcher listed;
 
-    RangeMatcher(Source source, long bound, Hit hit, StepBudget budget) {
+    RangeMatcher(Source source, long bound, Hit hit, ListAllowance lists, StepBudget budget) {
+        this.lists = lists;
         this.source = source;
         this.bound = bound;
         this.hit = hit;
@@ -52,7 +54,7 @@ final class RangeMatcher implements Matcher {
         if (listed == null) {
             int[] ids = source.lister().get().stream().mapToInt(Document::id).toArray();
             budget.spend((long) ids.length * WORK_PER_LISTED_DOCUMENT);
-            listed = new ListMatcher(ids, at -> hit, budget);
+            listed = lists.keepOrScan(new ListMatcher(ids, at -> hit, budget), Integer.BYTES, this::test);
         }
         return listed.nextCandidate(from);
     }
@@ -63,6 +65,10 @@ final class RangeMatcher implements Matcher {
             return listed.match(document);
         }
         budget.spend(PostingsMatcher.WORK_PER_LOOKUP);
+        return test(document);
+    }
+
+    private @Nullable Hit test(Document document) {
         return source.test().test(document) ? hit : null;
     }
 }

@@ -6,7 +6,6 @@ import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
-import io.clusterjar.search.query.Match;
 import io.clusterjar.search.result.Excerpts.Mark;
 import io.clusterjar.search.result.HighlightOptions.Summary;
 import io.clusterjar.search.result.HighlightOptions.Tags;
@@ -50,8 +49,8 @@ final class Highlighter {
         }
     }
 
-    void apply(Match match, Map<String, Datum> fields) {
-        Set<String> terms = new HashSet<>(match.terms());
+    void apply(Document document, List<String> matchedTerms, Map<String, Datum> fields) {
+        Set<String> terms = new HashSet<>(matchedTerms);
         fields.replaceAll((name, value) -> {
             Field field = fieldOf(name);
             if (field == null || field.type() != FieldType.TEXT || !(value instanceof Datum.Text text)) {
@@ -63,7 +62,7 @@ final class Highlighter {
             if (tags == null && summary == null) {
                 return value;
             }
-            List<Mark> marks = marks(text.value(), field, match.document(), terms);
+            List<Mark> marks = marks(text.value(), field, document, terms);
             reserve(marks.size(), tags, summary);
             if (summary != null) {
                 return Datum.of(Excerpts.summarize(text.value(), marks, summary, tags));

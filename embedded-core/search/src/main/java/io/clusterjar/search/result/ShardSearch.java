@@ -10,6 +10,8 @@ import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.SearchVersion;
 import io.clusterjar.search.index.Timeouts;
+import io.clusterjar.search.query.Evidence;
+import io.clusterjar.search.query.Explanation;
 import io.clusterjar.search.query.Match;
 import io.clusterjar.search.query.Query;
 import io.clusterjar.search.query.VectorClause;
@@ -17,10 +19,15 @@ import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldOption;
 import io.clusterjar.search.vector.Smallest;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -47,6 +54,11 @@ final class ShardSearch {
         public double score() {
             return match.score();
         }
+    }
+
+    /** What the reply shows of a document's evidence. */
+    private record Details(List<String> terms, @Nullable Explanation explanation) {
+        static final Details NONE = new Details(List.of(), null);
     }
 
     private final Call call;
@@ -91,11 +103,7 @@ final class ShardSearch {
         if (keepsAll || request.limit > 0) {
             untilTimeout(matches, match -> best.offer(new Candidate(match, sortKey(match))));
         }
-        List<Hit> hits = new ArrayList<>();
-        untilTimeout(best.sorted(), candidate -> {
-            boolean mayBeOnPage = call.clusterEnabled() || hits.size() >= request.offset;
-            hits.add(hit(candidate, knn, request.hasContent() && request.limit > 0 && mayBeOnPage));
-        });
+        List<Hit> hits = hits(best.sorted(), knn);
         Set<String> warnings = new LinkedHashSet<>(isPartial || isLate ? List.of(Timeouts.ERROR) : List.of());
         warnings.addAll(query.warnings());
         return new ShardHits(
@@ -118,6 +126,46 @@ final class ShardSearch {
                 && timeoutMs > 0
                 && timeoutMs < DEFAULT_TIMEOUT_MS
                 && distanceSteps > timeoutMs * Timeouts.STEPS_PER_MS;
+    }
+
+    private List<Hit> hits(List<Candidate> ranked, @Nullable VectorClause knn) {
+        // A shard cannot know which of its documents precede the page.
+        long offset = call.clusterEnabled() ? 0 : request.offset;
+        int skipped = request.limit == 0 ? ranked.size() : (int) Math.min(offset, ranked.size());
+        List<Hit> hits = new ArrayList<>();
+        ranked.subList(0, skipped).forEach(candidate -> hits.add(hit(candidate, knn, null, Map.of())));
+
+        List<Candidate> page = ranked.subList(skipped, ranked.size());
+        Iterator<Candidate> candidates = page.iterator();
+        untilTimeout(details(page), details -> {
+            Candidate candidate = candidates.next();
+            Map<String, Datum> fields = request.hasContent() ? fields(candidate, details.terms()) : Map.of();
+            hits.add(hit(candidate, knn, details.explanation(), fields));
+        });
+        return hits;
+    }
+
+    /** Returns the details in the order of the page, up to the first document that a timeout has left out. */
+    private List<Details> details(List<Candidate> page) {
+        boolean highlights = highlighter != null && request.hasContent();
+        boolean explains = request.options.explainScore();
+        if (page.isEmpty() || !(highlights || explains)) {
+            return Collections.nCopies(page.size(), Details.NONE);
+        }
+        Evidence evidence = query.evidence(new VectorQueries(index));
+        List<Candidate> ascending = new ArrayList<>(page);
+        ascending.sort(Comparator.comparingInt(Candidate::documentId));
+        Map<Integer, Details> byId = new HashMap<>();
+        untilTimeout(ascending, candidate -> {
+            List<String> terms = highlights ? evidence.terms(candidate.match()) : List.of();
+            Explanation explanation = explains ? evidence.explanation(candidate.match()) : null;
+            byId.put(candidate.documentId(), new Details(terms, explanation));
+        });
+        return page.stream()
+                .map(Candidate::documentId)
+                .takeWhile(byId::containsKey)
+                .map(id -> Objects.requireNonNull(byId.get(id)))
+                .toList();
     }
 
     /** Runs one phase. If a timeout may end it early, the next phase gets a new budget for what this one produced. */
@@ -150,7 +198,11 @@ final class ShardSearch {
         return distance == null ? null : Datum.of(distance.doubleValue());
     }
 
-    private Hit hit(Candidate candidate, @Nullable VectorClause knn, boolean withFields) {
+    private Hit hit(
+            Candidate candidate,
+            @Nullable VectorClause knn,
+            @Nullable Explanation explanation,
+            Map<String, Datum> fields) {
         Match match = candidate.match();
         Document document = match.document();
         return new Hit(
@@ -159,12 +211,12 @@ final class ShardSearch {
                 match.score(),
                 candidate.sortKey() == null ? null : candidate.sortKey().plain(),
                 knn == null ? 0 : match.distances().getOrDefault(knn.distanceName(), 0.0),
-                request.options.explainScore() ? match.explanation() : null,
+                explanation,
                 request.withPayloads ? document.payload() : null,
-                withFields ? fields(candidate) : Map.of());
+                fields);
     }
 
-    private Map<String, Datum> fields(Candidate candidate) {
+    private Map<String, Datum> fields(Candidate candidate, List<String> matchedTerms) {
         Match match = candidate.match();
         Map<String, Datum> fields = new LinkedHashMap<>();
         if (request.returned != null) {
@@ -178,7 +230,7 @@ final class ShardSearch {
             match.distances().forEach((name, distance) -> fields.put(name, Datum.of(distance.doubleValue())));
         }
         if (highlighter != null) {
-            highlighter.apply(match, fields);
+            highlighter.apply(match.document(), matchedTerms, fields);
         }
         return fields;
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,7 +206,7 @@ public final class VectorIndex {
     /** Returns the documents at a distance of at most {@code radius}, in the order in which they were added. */
     public List<Neighbor> within(byte[] blob, double radius) {
         Point query = Point.decode(options, blob);
-        double limit = options.type() == ElementType.FLOAT64 ? radius : (float) radius;
+        double limit = rounded(radius);
         List<Neighbor> found = new ArrayList<>();
         for (int at = 0; at < end; at++) {
             Point[] vectors = points[at];
@@ -215,6 +216,21 @@ public final class VectorIndex {
             }
         }
         return found;
+    }
+
+    /** Returns a function from a document's number to its distance, or to NaN if it is not {@link #within} a radius. */
+    public IntToDoubleFunction distancesWithin(byte[] blob, double radius) {
+        Point query = Point.decode(options, blob);
+        return documentId -> {
+            int at = Arrays.binarySearch(ids, 0, end, documentId);
+            Point[] vectors = at < 0 ? null : points[at];
+            double distance = vectors == null ? Double.NaN : distance(query, vectors);
+            return distance <= rounded(radius) ? distance : Double.NaN;
+        };
+    }
+
+    private double rounded(double radius) {
+        return options.type() == ElementType.FLOAT64 ? radius : (float) radius;
     }
 
     private double distance(Point query, Point[] vectors) {
