@@ -11,6 +11,7 @@ import io.clusterjar.search.error.ErrorCode;
 import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
+import io.clusterjar.search.index.Omissions;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldType;
 import java.util.ArrayList;
@@ -45,6 +46,8 @@ final class IndexReads {
         if (field.type() != FieldType.TAG) {
             throw new SearchError(ErrorCode.ATTR_BAD, "Not a tag field");
         }
+        Omissions.requireNone(index.omissions().undecided());
+        Omissions.requireNone(index.omissions().of(field));
         Set<String> tags = index.tags(field).keySet();
         Reply reply = call.reply();
         reply.set(tags.size());

@@ -11,6 +11,7 @@ import io.clusterjar.search.index.Timeouts;
 import io.clusterjar.search.query.Evidence;
 import io.clusterjar.search.query.Match;
 import io.clusterjar.search.query.Query;
+import io.clusterjar.search.query.ScoreUse;
 import io.clusterjar.search.query.VectorClause;
 import io.clusterjar.search.result.FieldLoader;
 import io.clusterjar.search.result.VectorQueries;
@@ -69,8 +70,11 @@ final class ShardStep {
     private void addRows(Predicate<byte[]> keyFilter, Set<String> columns, List<ShardRows.Document> rows) {
         VectorClause knn = query.knn();
         Predicate<Document> isVisible = document -> keyFilter.test(Bytes.latin1(document.key()));
-        List<Match> matches =
-                query.runUntilTimeout(new VectorQueries(index), request.addsScores(), isVisible, call::hasMemoryFor);
+        List<Match> matches = query.runUntilTimeout(
+                new VectorQueries(index),
+                request.addsScores() ? ScoreUse.VALUES : ScoreUse.NONE,
+                isVisible,
+                call::hasMemoryFor);
         if (query.isPartial() && !request.withCursor()) {
             work.renew(call, request.options().budget());
         }

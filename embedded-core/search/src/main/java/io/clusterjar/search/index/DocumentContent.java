@@ -20,12 +20,18 @@ final class DocumentContent {
     private static final @Nullable Datum[] NO_SORT_VALUES = {};
     private static final double[] @Nullable [] NO_NUMBERS = {};
 
+    /** A part that exceeds a limit. The field is that of {@link Omission}. */
+    record Omitted(@Nullable Field field, String reason) {}
+
     final float score;
     final @Nullable String payload;
     final Language language;
     final TextContent text;
     /** Each adds the values of one field other than text to the index. */
     final List<Consumer<Document>> additions = new ArrayList<>();
+
+    /** The parts that exceed a limit. */
+    final List<Omitted> omitted = new ArrayList<>();
 
     private final Index index;
     private final Source source;
@@ -34,17 +40,20 @@ final class DocumentContent {
     private @Nullable Datum[] sortValues = NO_SORT_VALUES;
     private double[] @Nullable [] numbers = NO_NUMBERS;
 
+    /** Why the language is unknown. No text can be analyzed then. */
+    private @Nullable DocumentLimitException languageFailure;
+
     DocumentContent(Index index, Source source) {
         this.index = index;
         this.source = source;
         Schema schema = index.schema();
         index.memory.reserve(
                 IndexMemory.ENTRY_BYTES + 2L * Integer.BYTES * schema.fields().size());
-        Datum ownScore = special(schema.scoreField());
+        Datum ownScore = special(schema.scoreField(), e -> omit(null, e));
         score = (float) (ownScore == null ? schema.score() : ownScore.number().orElse(schema.score()));
-        Datum ownPayload = special(schema.payloadField());
+        Datum ownPayload = special(schema.payloadField(), e -> omit(null, e));
         payload = ownPayload == null ? null : ownPayload.text();
-        Datum languageName = special(schema.languageField());
+        Datum languageName = special(schema.languageField(), e -> languageFailure = e);
         Language ownLanguage = languageName == null ? null : Language.of(languageName.text());
         language = ownLanguage == null ? schema.language() : ownLanguage;
         text = new TextContent(index, language, budget);
@@ -80,13 +89,26 @@ final class DocumentContent {
         numbers[field.number()] = values;
     }
 
-    private @Nullable Datum special(@Nullable String identifier) {
-        Datum value = identifier == null ? null : source.first(identifier);
-        return Datum.NULL.equals(value) ? null : value;
+    private @Nullable Datum special(@Nullable String identifier, Consumer<DocumentLimitException> onLimit) {
+        try {
+            Datum value = identifier == null ? null : source.first(identifier);
+            return Datum.NULL.equals(value) ? null : value;
+        } catch (DocumentLimitException e) {
+            onLimit.accept(e);
+            return null;
+        }
+    }
+
+    /** Records an {@link Omission}. */
+    void omit(@Nullable Field field, DocumentLimitException cause) {
+        index.memory.reserve(IndexMemory.ENTRY_BYTES);
+        omitted.add(new Omitted(field, cause.reason()));
+        additions.add(document ->
+                index.omissions().add(new Omission(index.name(), document, field, cause.reason(), cause.hasValue())));
     }
 
     /**
-     * Reads a field.
+     * Reads a field, or omits it if it exceeds a limit.
      *
      * @throws CommandError with the text of the indexing failure
      */
@@ -94,6 +116,14 @@ final class DocumentContent {
         if (field.has(FieldOption.NOINDEX) && !field.has(FieldOption.SORTABLE)) {
             return;
         }
+        try {
+            readValues(field);
+        } catch (DocumentLimitException e) {
+            omit(field, e);
+        }
+    }
+
+    private void readValues(Field field) {
         boolean isPresent =
                 switch (field.type()) {
                     case NUMERIC -> readNumbers(field);
@@ -154,7 +184,12 @@ final class DocumentContent {
     private void analyze(Field field, List<String> values) {
         FieldData data = index.data(field);
         switch (field.type()) {
-            case TEXT -> text.add(field, values);
+            case TEXT -> {
+                if (languageFailure != null) {
+                    throw new DocumentLimitException(languageFailure.reason());
+                }
+                text.add(field, values);
+            }
             case TAG -> {
                 List<String> tags = new ArrayList<>();
                 Tags.forEach(field, values, tag -> {

@@ -44,29 +44,40 @@ record DocumentReader(Index index) {
     }
 
     /**
-     * Returns null if the filter rejects the key, or if a value is invalid, which counts as a failure.
-     *
-     * @throws DocumentLimitException after counting it as a failure
+     * Returns null if the filter rejects the key, or if a value is invalid. An invalid value counts as a failure, and
+     * so does a document with omissions.
      */
     @Nullable
     DocumentContent read(String key, Source source) {
         Field current = null;
         try {
-            if (!passesFilter(key, source)) {
+            DocumentContent content = begin(key, source);
+            if (content == null) {
                 return null;
             }
-            DocumentContent content = new DocumentContent(index, source);
             for (Field field : index.schema().fields()) {
                 current = field;
                 content.read(field);
+            }
+            if (!content.omitted.isEmpty()) {
+                DocumentContent.Omitted first = content.omitted.get(0);
+                countFailure(key, first.field(), first.reason());
             }
             return content;
         } catch (CommandError e) {
             countFailure(key, current, index.config().version().errorText(e));
             return null;
+        }
+    }
+
+    /** Returns the content without its fields, or null if the filter rejects the key. */
+    private @Nullable DocumentContent begin(String key, Source source) {
+        try {
+            return passesFilter(key, source) ? new DocumentContent(index, source) : null;
         } catch (DocumentLimitException e) {
-            countFailure(key, current, e.reason());
-            throw e;
+            DocumentContent content = new DocumentContent(index, source);
+            content.omit(null, e);
+            return content;
         }
     }
 

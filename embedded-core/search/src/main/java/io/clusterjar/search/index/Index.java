@@ -34,6 +34,7 @@ public final class Index {
     private final IndexErrors errors = new IndexErrors();
     private final boolean[] usedDialects = new boolean[DIALECTS];
     private final Map<Language, Long> documentsByLanguage = new EnumMap<>(Language.class);
+    private Omissions omissions = new Omissions();
     private Schema schema;
     private boolean isDropped;
     private long totalLength;
@@ -97,6 +98,7 @@ public final class Index {
     /** Removes all documents. The failures and the newest ID stay. */
     void clear() {
         terms.clear();
+        omissions = new Omissions();
         documents = new Postings<>();
         documentsByKey = new HashMap<>();
         for (Field field : schema.fields()) {
@@ -174,6 +176,10 @@ public final class Index {
 
     public Postings<Document> documents() {
         return documents;
+    }
+
+    public Omissions omissions() {
+        return omissions;
     }
 
     public boolean hasDocumentsIn(Language language) {

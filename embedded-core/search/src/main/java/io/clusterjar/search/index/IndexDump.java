@@ -44,6 +44,10 @@ final class IndexDump {
                 documents.forEach(document -> lines.add(prefix + value + " " + document.key()));
             });
         }
+        index.omissions()
+                .of(field)
+                .forEach(omission ->
+                        lines.add(prefix + "omitted " + omission.document().key()));
         data.missing.forEach(document -> lines.add(prefix + "missing " + document.key()));
         data.shapes.forEach(placed ->
                 lines.add(prefix + placed.shape() + " " + placed.document().key()));

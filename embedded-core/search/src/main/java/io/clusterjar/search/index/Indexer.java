@@ -5,12 +5,9 @@ import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.search.schema.Field;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -42,9 +39,6 @@ final class Indexer {
 
     /** The keys that are left out for lack of memory. The next command that uses the index retries them. */
     private final NavigableSet<String> postponed = new TreeSet<>();
-
-    /** The keys that exceed a limit, with the reason. They are left out until they change. */
-    private final NavigableMap<String, String> refused = new TreeMap<>();
 
     private Backlog backlog = new Backlog();
     private boolean listingLacksMemory;
@@ -84,11 +78,6 @@ final class Indexer {
     /** Returns true if an optional scan did not fit in memory. The index is then empty until {@link #retryScan}. */
     boolean isAbandoned() {
         return isAbandoned;
-    }
-
-    /** Returns the keys that exceed a limit, with the reason. */
-    NavigableMap<String, String> refused() {
-        return Collections.unmodifiableNavigableMap(refused);
     }
 
     Progress progress(Database db) {
@@ -148,7 +137,6 @@ final class Indexer {
         expiring.clear();
         withExpiredData.clear();
         postponed.clear();
-        refused.clear();
         listingLacksMemory = false;
         doneCount = 0;
     }
@@ -292,8 +280,6 @@ final class Indexer {
         try {
             remove(key);
             add(db, key, nowMs);
-        } catch (DocumentLimitException e) {
-            refused.put(key, e.reason());
         } catch (OutOfMemoryError e) {
             remove(key);
             postponed.add(key);
@@ -336,7 +322,6 @@ final class Indexer {
     private void remove(String key) {
         withExpiredData.remove(key);
         postponed.remove(key);
-        refused.remove(key);
         backlog.remove(key);
         Document document = index.document(key);
         if (document != null) {

@@ -14,7 +14,6 @@ import io.clusterjar.search.schema.Schema;
 import io.clusterjar.search.text.Stemmers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -99,25 +98,6 @@ public final class Indexes implements KeyspaceListener {
      * work itself.
      */
     public Index require(Call call, String name) {
-        Indexer indexer = requireComplete(call, name);
-        Map.Entry<String, String> refused = indexer.refused().firstEntry();
-        if (refused != null) {
-            throw new CommandError("ERR Index " + indexer.index().name() + " cannot hold the key " + refused.getKey()
-                    + " (" + refused.getValue() + "). Change or delete the key, or change the schema");
-        }
-        return indexer.index();
-    }
-
-    /** Returns the keys of all documents of an index, also of those past a limit. Waits like {@link #require}. */
-    public List<String> requireKeys(Call call, String name) {
-        Indexer indexer = requireComplete(call, name);
-        List<String> keys = new ArrayList<>();
-        indexer.index().documents().forEach(document -> keys.add(document.key()));
-        keys.addAll(indexer.refused().keySet());
-        return keys;
-    }
-
-    private Indexer requireComplete(Call call, String name) {
         Indexer indexer = requireCurrent(call, name);
         indexer.retryScan(call.nowMs());
         background.add(indexer);
@@ -133,7 +113,14 @@ public final class Indexes implements KeyspaceListener {
             throw new CommandError("OOM Not enough memory to index all keys of " + index.name()
                     + ". Delete keys, drop the index without its documents, or enlarge the heap");
         }
-        return indexer;
+        return index;
+    }
+
+    /** Returns the keys of all documents of an index. Waits like {@link #require}. */
+    public List<String> requireKeys(Call call, String name) {
+        List<String> keys = new ArrayList<>();
+        require(call, name).documents().forEach(document -> keys.add(document.key()));
+        return keys;
     }
 
     /** Waits like {@link #require} until an index has no backlog, but does not fail if it leaves keys out. */

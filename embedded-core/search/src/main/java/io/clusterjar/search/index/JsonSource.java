@@ -124,7 +124,7 @@ record JsonSource(JsonValue root, boolean staysOnHeap) implements Source {
         try {
             return path.select(root);
         } catch (CommandError e) { // A valid path fails only at a limit, or with an unsupported regular expression.
-            throw new DocumentLimitException(e.text());
+            throw DocumentLimitException.ofPath(e.text());
         }
     }
 

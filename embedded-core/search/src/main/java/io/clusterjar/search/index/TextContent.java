@@ -9,10 +9,12 @@ import io.clusterjar.search.text.Language;
 import io.clusterjar.search.text.Phonetics;
 import io.clusterjar.search.text.Terms;
 import io.clusterjar.search.text.Tokenizer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /** The terms of all text fields of one document. Positions run on from one field to the next. */
 final class TextContent {
@@ -24,13 +26,15 @@ final class TextContent {
     private final Index index;
     private final SearchConfig config;
     private final Language language;
-    private final DocumentBudget budget;
+
+    private final List<Map.Entry<Field, List<String>>> added = new ArrayList<>();
+    private LongConsumer work;
     private int position;
     private int length;
     private int maxFrequency;
 
     TextContent(Index index, Language language, DocumentBudget budget) {
-        this.budget = budget;
+        work = budget::spend;
         this.index = index;
         config = index.config();
         this.language = language;
@@ -44,8 +48,34 @@ final class TextContent {
         return maxFrequency;
     }
 
-    /** Adds the values of a field. Only a JSON array has more than one. */
+    /**
+     * Adds the values of a field. Only a JSON array has more than one.
+     *
+     * @throws DocumentLimitException without keeping any word of the field
+     */
     void add(Field field, List<String> values) {
+        try {
+            addWords(field, values);
+        } catch (DocumentLimitException e) {
+            rollBack();
+            throw e;
+        }
+        added.add(Map.entry(field, values));
+    }
+
+    /** Analyzes the complete fields again. This happens at most twice: at the limit, and at the end of its reserve. */
+    private void rollBack() {
+        terms.clear();
+        position = 0;
+        length = 0;
+        maxFrequency = 0;
+        LongConsumer limited = work;
+        work = steps -> {}; // The budget has already counted these words.
+        added.forEach(entry -> addWords(entry.getKey(), entry.getValue()));
+        work = limited;
+    }
+
+    private void addWords(Field field, List<String> values) {
         for (int i = 0; i < values.size(); i++) {
             if (i > 0) {
                 position = sum(position, Math.max(0, config.multiTextSlop() - 1));
@@ -80,7 +110,7 @@ final class TextContent {
     }
 
     private void count(String term, Field field, int weight) {
-        budget.spend(1);
+        work.accept(1);
         Occurrences occurrences = terms.computeIfAbsent(term, unused -> new Occurrences());
         index.memory.reserve(occurrences.count == 0 ? IndexMemory.ENTRY_BYTES + term.length() : 2 * Integer.BYTES);
         occurrences.add(field, position, weight);

@@ -6,17 +6,7 @@ import java.util.List;
 
 /** What a {@link Node} of the query tree matches. */
 sealed interface Clause
-        permits Clause.Operator,
-                Clause.Term,
-                Clause.Pattern,
-                Clause.Fuzzy,
-                Clause.Tags,
-                Clause.Range,
-                Clause.Radius,
-                Clause.Geometry,
-                Clause.Missing,
-                Clause.Keys,
-                VectorDraft {
+        permits Clause.Operator, Clause.Term, Clause.Pattern, Clause.Fuzzy, Clause.OnField, Clause.Keys, VectorDraft {
 
     enum Operator implements Clause {
         AND,
@@ -45,19 +35,24 @@ sealed interface Clause
     /** All words within a number of edits. */
     record Fuzzy(String text, int maxEdits) implements Clause {}
 
-    /** Any of the tags that the children describe. The words of a tag with spaces are the children of an AND. */
-    record Tags(Field field) implements Clause {}
+    /** A clause on one field that holds neither text nor vectors. */
+    sealed interface OnField extends Clause {
+        Field field();
+    }
 
-    record Range(Field field, Bound min, Bound max) implements Clause {}
+    /** Any of the tags that the children describe. The words of a tag with spaces are the children of an AND. */
+    record Tags(Field field) implements OnField {}
+
+    record Range(Field field, Bound min, Bound max) implements OnField {}
 
     /** One end of a {@link Range}. */
     record Bound(double value, boolean isInclusive) {}
 
-    record Radius(Field field, Circle circle) implements Clause {}
+    record Radius(Field field, Circle circle) implements OnField {}
 
-    record Geometry(Field field, Shape.Relation relation, String wellKnownText) implements Clause {}
+    record Geometry(Field field, Shape.Relation relation, String wellKnownText) implements OnField {}
 
-    record Missing(Field field) implements Clause {}
+    record Missing(Field field) implements OnField {}
 
     /** The keys of INKEYS. */
     record Keys(List<String> keys) implements Clause {}

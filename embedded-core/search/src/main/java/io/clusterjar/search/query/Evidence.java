@@ -1,8 +1,10 @@
 package io.clusterjar.search.query;
 
 import io.clusterjar.search.index.Document;
+import io.clusterjar.search.index.Omission;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -13,14 +15,20 @@ import java.util.Set;
 public final class Evidence {
     private final Matcher matcher;
     private final Scoring scoring;
+    private final Map<Integer, Omission> uncertainHits;
 
-    Evidence(Matcher matcher, Scoring scoring) {
+    Evidence(Matcher matcher, Scoring scoring, Map<Integer, Omission> uncertainHits) {
         this.matcher = matcher;
         this.scoring = scoring;
+        this.uncertainHits = uncertainHits;
     }
 
     /** Returns the distinct terms of the index that matched. Stems, sounds and synonym groups have their prefix. */
     public List<String> terms(Match match) {
+        Omission omission = uncertainHits.get(match.document().id());
+        if (omission != null) {
+            throw omission.error();
+        }
         Set<String> terms = new LinkedHashSet<>();
         hitOf(match.document()).forEachLeaf(leaf -> {
             if (leaf instanceof Hit.Term term && !term.isTag()) {

@@ -3,6 +3,7 @@ package io.clusterjar.search.query;
 import io.clusterjar.search.schema.FieldMask;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A node of the query tree: a clause, its operands and its attributes. Only parsing and expansion change it. */
@@ -38,6 +39,16 @@ final class Node {
 
     boolean is(Clause.Operator operator) {
         return clause == operator;
+    }
+
+    /** Returns true if this node or one below it passes a test. */
+    boolean contains(Predicate<Node> test) {
+        for (Node child : children) {
+            if (child.contains(test)) {
+                return true;
+            }
+        }
+        return test.test(this);
     }
 
     boolean hasAttributes() {

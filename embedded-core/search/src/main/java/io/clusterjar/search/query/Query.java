@@ -6,6 +6,7 @@ import io.clusterjar.search.error.ErrorCode;
 import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.Omission;
 import io.clusterjar.search.index.Timeouts;
 import io.clusterjar.search.query.Clause.Operator;
 import io.clusterjar.search.schema.Field;
@@ -36,6 +37,7 @@ public final class Query {
     private final List<VectorClause> vectorClauses = new ArrayList<>();
     private final List<String> distanceNames = new ArrayList<>();
     private final List<Word> words = new ArrayList<>();
+    private Map<Integer, Omission> uncertainHits = Map.of();
     private boolean reachedExpansionLimit;
     private boolean isPartial;
     private double scoreDivisor;
@@ -117,21 +119,28 @@ public final class Query {
      * @param hasMemoryFor returns true if the request may use a number of bytes
      */
     public List<Match> runUntilTimeout(
-            VectorSearch vectors, boolean isScored, Predicate<Document> isVisible, LongPredicate hasMemoryFor) {
+            VectorSearch vectors, ScoreUse scoreUse, Predicate<Document> isVisible, LongPredicate hasMemoryFor) {
         vectorClauses.forEach(vectors::check);
         MatcherFactory factory = new MatcherFactory(index, options, vectors, options.budget());
 
-        MatchList matches = new MatchList(scoring, isScored, distanceNames, hasMemoryFor);
+        MatchList matches = new MatchList(scoring, scoreUse != ScoreUse.NONE, distanceNames, hasMemoryFor);
         VectorClause knn = knn();
         Matcher matcher = null;
         try {
-            matcher = factory.create(knn == null ? root : filterOf(knn));
+            Node filter = knn == null ? root : filterOf(knn);
+            matcher = factory.create(filter);
+            uncertainHits = new OmittedMatchCheck(index, options, vectors).run(filter, knn, isVisible);
+            OmittedScoreCheck scores =
+                    new OmittedScoreCheck(index.omissions(), filter, options.scorer, scoreUse, uncertainHits);
             if (knn == null) {
-                forEachMatch(matcher, isVisible, (document, hit) -> matches.add(document, hit, Hit.ABSENT));
+                forEachMatch(matcher, isVisible, (document, hit) -> {
+                    scores.check(document, hit);
+                    matches.add(document, hit, Hit.ABSENT);
+                });
             } else {
                 IntStream.Builder candidates = IntStream.builder();
                 forEachMatch(matcher, isVisible, (document, hit) -> candidates.add(document.id()));
-                addNearest(vectors, knn, candidates.build().toArray(), matches);
+                addNearest(vectors, knn, candidates.build().toArray(), scores, matches);
             }
         } catch (CommandError failure) {
             if (!options.returnsOnTimeout() || !options.budget().isExhausted()) {
@@ -157,20 +166,22 @@ public final class Query {
         Matcher matcher = knn != null && !knn.isHybrid()
                 ? new PostingsMatcher<>(index.documents(), document -> new Hit.Value(1, null, 0), budget)
                 : new MatcherFactory(index, options, vectors, budget).create(knn == null ? root : filterOf(knn));
-        return new Evidence(matcher, scoring);
+        return new Evidence(matcher, scoring, uncertainHits);
     }
 
     private Node filterOf(VectorClause knn) {
         return knn.isHybrid() ? root.children.get(0) : new Node(Operator.ALL);
     }
 
-    private void addNearest(VectorSearch vectors, VectorClause knn, int[] candidates, MatchList matches) {
+    private void addNearest(
+            VectorSearch vectors, VectorClause knn, int[] candidates, OmittedScoreCheck scores, MatchList matches) {
         VectorSearch.Neighbors nearest = vectors.nearest(knn, candidates);
         // A matcher runs once. A second one supplies the hits of the few documents that remain.
         MatcherFactory factory = new MatcherFactory(index, options, vectors, options.budget());
         Matcher again = factory.create(filterOf(knn));
         forEachMatch(factory.neighbors(knn, nearest, 1), document -> true, (document, distance) -> {
             Hit hit = knn.isHybrid() ? Objects.requireNonNull(again.match(document)) : distance;
+            scores.check(document, hit);
             matches.add(document, hit, distance);
         });
     }

@@ -23,4 +23,9 @@ enum Scorer {
         }
         throw new SearchError(ErrorCode.QUERY_BAD, "No such scorer " + name);
     }
+
+    /** Returns true for the forms of BM25STD, to which numbers, places, shapes and vectors add nothing. */
+    boolean isStandardBm25() {
+        return this == BM25STD || this == BM25STD_NORM || this == BM25STD_TANH;
+    }
 }

@@ -18,7 +18,10 @@ import io.clusterjar.json.value.JsonWriter;
 import io.clusterjar.search.expression.Datum;
 import io.clusterjar.search.index.Document;
 import io.clusterjar.search.index.Index;
+import io.clusterjar.search.index.Omission;
+import io.clusterjar.search.index.Omissions;
 import io.clusterjar.search.schema.Field;
+import io.clusterjar.search.schema.FieldOption;
 import io.clusterjar.search.schema.FieldType;
 import io.clusterjar.search.schema.Schema;
 import java.util.HashMap;
@@ -40,6 +43,7 @@ public final class FieldLoader {
 
     private final Call call;
     private final Schema schema;
+    private final Omissions omissions;
     private final boolean returnsAllMatches;
     private final Map<String, Optional<JsonPath>> paths = new HashMap<>();
     private long unreservedBytes;
@@ -47,6 +51,7 @@ public final class FieldLoader {
     public FieldLoader(Call call, Index index, int dialect) {
         this.call = call;
         this.schema = index.schema();
+        this.omissions = index.omissions();
         this.returnsAllMatches = dialect >= FIRST_DIALECT_WITH_ALL_MATCHES;
     }
 
@@ -64,10 +69,8 @@ public final class FieldLoader {
         } else if (value instanceof JsonDocument json) {
             JsonPath path = field == null ? path(nameOrPath) : field.path();
             loaded = path == null ? null : fromJson(path.select(json.root()));
-            if (field != null && path != null && path.isStatic() && document.sortValue(field) != null) {
-                // Sortable numbers and tags stay plain in dialect 3.
-                boolean staysPlain = numeric || field.type() == FieldType.TAG;
-                loaded = loaded != null && staysPlain ? loaded.plain() : loaded;
+            if (field != null && loaded != null && path != null && path.isStatic() && staysPlain(document, field)) {
+                loaded = loaded.plain();
             }
         }
         return loaded == null ? null : counted(loaded);
@@ -94,9 +97,22 @@ public final class FieldLoader {
         return fields;
     }
 
-    /** Returns the normalised value that the index keeps for a sortable field. */
+    /** Returns the normalised value that the index keeps for a sortable field, and fails if that was omitted. */
     public @Nullable Datum sortable(Document document, Field field) {
-        return document.sortValue(field);
+        Datum value = document.sortValue(field);
+        Omission omission = value == null ? omissions.of(field).find(document.id()) : null;
+        if (omission != null) {
+            throw omission.error();
+        }
+        return value;
+    }
+
+    /** Sortable numbers and tags stay plain in dialect 3. */
+    private boolean staysPlain(Document document, Field field) {
+        return returnsAllMatches
+                && field.has(FieldOption.SORTABLE)
+                && (field.type() == FieldType.NUMERIC || field.type() == FieldType.TAG)
+                && sortable(document, field) != null;
     }
 
     private @Nullable Value valueOf(Document document) {

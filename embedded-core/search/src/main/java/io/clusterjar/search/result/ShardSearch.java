@@ -14,6 +14,7 @@ import io.clusterjar.search.query.Evidence;
 import io.clusterjar.search.query.Explanation;
 import io.clusterjar.search.query.Match;
 import io.clusterjar.search.query.Query;
+import io.clusterjar.search.query.ScoreUse;
 import io.clusterjar.search.query.VectorClause;
 import io.clusterjar.search.schema.Field;
 import io.clusterjar.search.schema.FieldOption;
@@ -87,10 +88,7 @@ final class ShardSearch {
     ShardHits run(Predicate<byte[]> keyFilter) {
         VectorQueries vectors = new VectorQueries(index);
         List<Match> matches = query.runUntilTimeout(
-                vectors,
-                request.isScored(),
-                document -> keyFilter.test(Bytes.latin1(document.key())),
-                call::hasMemoryFor);
+                vectors, scoreUse(), document -> keyFilter.test(Bytes.latin1(document.key())), call::hasMemoryFor);
         isPartial = query.isPartial();
         boolean isLate = exceedsShortTimeout(vectors.steps());
         if (isLate && !request.options.returnsOnTimeout()) {
@@ -126,6 +124,13 @@ final class ShardSearch {
                 && timeoutMs > 0
                 && timeoutMs < DEFAULT_TIMEOUT_MS
                 && distanceSteps > timeoutMs * Timeouts.STEPS_PER_MS;
+    }
+
+    private ScoreUse scoreUse() {
+        if (!request.isScored()) {
+            return ScoreUse.NONE;
+        }
+        return request.withScores || call.clusterEnabled() ? ScoreUse.VALUES : ScoreUse.ORDER;
     }
 
     private List<Hit> hits(List<Candidate> ranked, @Nullable VectorClause knn) {

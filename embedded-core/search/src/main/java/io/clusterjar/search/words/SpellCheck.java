@@ -10,6 +10,7 @@ import io.clusterjar.search.error.SearchError;
 import io.clusterjar.search.index.Dictionaries;
 import io.clusterjar.search.index.Index;
 import io.clusterjar.search.index.Indexes;
+import io.clusterjar.search.index.Omissions;
 import io.clusterjar.search.index.Posting;
 import io.clusterjar.search.query.EditDistance;
 import io.clusterjar.search.query.Query;
@@ -51,10 +52,12 @@ final class SpellCheck {
     List<Misspelling> run() {
         parseOptions(call.args());
         options.parse(Args.of(Bytes.latin1("NOSTOPWORDS")), 0);
+        Omissions.requireNone(index.omissions().undecided());
         List<Misspelling> misspellings = new ArrayList<>();
         for (var word : Query.parse(index, call.args().text(2), options).words()) {
             String text = Terms.lowerCase(word.text());
             if (!isExcluded(text) && index.postings(text).size() == 0) {
+                Omissions.requireNone(index.omissions().text());
                 misspellings.add(Misspelling.of(text, corrections(text, word.fields())));
             }
         }

@@ -113,7 +113,8 @@ class AdminCommandsTest {
         run("HSET d1 f " + "x".repeat(159_984));
         run("HSET d2 f " + "x".repeat(160_000));
 
-        assertThat(run("FT.INFO i").toString()).contains("num_docs, 1,", "limited to 10000000 units");
+        assertThat(run("FT.INFO i").toString())
+                .contains("hash_indexing_failures, 1,", "last indexing error key, d2", "limited to 10000000 units");
     }
 
     private Object run(String command) {

@@ -35,19 +35,19 @@ class DocumentLimitsTest {
     }
 
     @Test
-    void shouldFailQueriesUntilDocumentPastTheWorkLimitChanges() {
+    void shouldFailSortingUntilDocumentPastTheWorkLimitChanges() {
         run("FT.CREATE i SCHEMA"
                 + IntStream.range(0, 1000)
                         .mapToObj(i -> " f AS f" + i + " TAG SORTABLE UNF NOINDEX")
                         .collect(Collectors.joining()));
 
         run("HSET large f " + "x".repeat(160_000));
-        assertRefused("large", "limited to " + DocumentBudget.MAX_STEPS);
+        assertRefused("* SORTBY f999", "large", "limited to " + DocumentBudget.MAX_STEPS);
         run("RENAME large moved");
-        assertRefused("moved", "limited to " + DocumentBudget.MAX_STEPS);
+        assertRefused("* SORTBY f999", "moved", "limited to " + DocumentBudget.MAX_STEPS);
         run("HSET moved f x");
 
-        assertThat(run("FT.SEARCH i * NOCONTENT")).isEqualTo(List.of(1L, "moved"));
+        assertThat(run("FT.SEARCH i * NOCONTENT SORTBY f999")).isEqualTo(List.of(1L, "moved"));
     }
 
     @Test
@@ -57,18 +57,41 @@ class DocumentLimitsTest {
 
         run("FT.ALTER i SCHEMA ADD $.a[?(@.k=~'[a-z&&x]')].k AS k TAG");
 
-        assertRefused("doc", "not supported in a regular expression");
+        assertRefused("@k:{x}", "doc", "not supported in a regular expression");
     }
 
     @Test
     void shouldDeleteShapePastTheLimitWithItsIndex() {
         run("FT.CREATE i SCHEMA s GEOSHAPE FLAT");
         node.execute("HSET", "coast", "s", "POLYGON((0 0," + "1 0,".repeat(Shape.MAX_POINTS) + "1 1,0 0))");
-        assertRefused("coast", "limited to " + Shape.MAX_POINTS + " points");
+        assertThat(run("FT.INFO i").toString()).contains("hash_indexing_failures, 1", Shape.MAX_POINTS + " points");
 
         run("FT.DROPINDEX i DD");
 
         assertThat(node.keyCount()).isZero();
+    }
+
+    @Test
+    void shouldIndexTheFieldsAroundTextPastTheWorkLimit() {
+        run("FT.CREATE i SCHEMA before TEXT body TEXT after TEXT g TAG");
+
+        run("HSET large before one body " + "x,".repeat((int) DocumentBudget.MAX_STEPS) + " after two g red");
+
+        assertThat(run("FT.SEARCH i (@before:one)(@after:two)@g:{red} NOCONTENT"))
+                .isEqualTo(List.of(1L, "large"));
+        assertThat(run("FT.INFO i").toString()).contains("num_terms, 2,");
+        assertRefused("three", "large", "limited to " + DocumentBudget.MAX_STEPS);
+    }
+
+    @Test
+    void shouldFailOnlyMatchingQueriesWhenTheFilterCannotBeEvaluated() {
+        run("FT.CREATE i ON JSON FILTER @k=='x' SCHEMA $.g AS g TAG $.a[?(@.k=~'[a-z&&x]')].k AS k TAG");
+
+        run("JSON.SET doc $ {\"g\":\"red\",\"a\":[{\"k\":\"x\"}]}");
+
+        assertThat(run("FT.SEARCH i @g:{blue}")).isEqualTo(List.of(0L));
+        assertRefused("@g:{red}", "doc", "regular expression");
+        assertThatThrownBy(() -> run("FT.TAGVALS i g")).hasMessageContaining("cannot hold the key doc");
     }
 
     @Test
@@ -80,8 +103,9 @@ class DocumentLimitsTest {
         assertThat(run("FT.SEARCH i *")).isEqualTo(List.of(0L));
     }
 
-    private void assertRefused(String key, String reason) {
-        assertThatThrownBy(() -> run("FT.SEARCH i *")).hasMessageContainingAll("cannot hold the key " + key, reason);
+    private void assertRefused(String query, String key, String reason) {
+        assertThatThrownBy(() -> run("FT.SEARCH i " + query))
+                .hasMessageContainingAll("cannot hold the key " + key, reason);
         assertThat(run("FT.INFO i").toString()).contains(reason);
     }
 
