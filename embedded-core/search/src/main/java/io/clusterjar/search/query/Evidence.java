@@ -30,7 +30,7 @@ public final class Evidence {
             throw omission.error();
         }
         Set<String> terms = new LinkedHashSet<>();
-        hitOf(match.document()).forEachLeaf(leaf -> {
+        Hit.forEachLeaf(hitOf(match.document()), leaf -> {
             if (leaf instanceof Hit.Term term && !term.isTag()) {
                 terms.add(term.text());
             }

@@ -13,13 +13,13 @@ sealed interface Hit {
     double weight();
 
     /** Visits the hits that are not groups, in the order of the operands. */
-    default void forEachLeaf(Consumer<Hit> action) {
-        if (this instanceof Group group) {
+    static void forEachLeaf(Hit hit, Consumer<Hit> action) {
+        if (hit instanceof Group group) {
             for (Hit child : group.children()) {
-                child.forEachLeaf(action);
+                forEachLeaf(child, action);
             }
         } else {
-            action.accept(this);
+            action.accept(hit);
         }
     }
 

@@ -28,7 +28,7 @@ public final class Match {
 
     /** Copies the named distances from a hit and its operands. */
     void addDistances(Hit hit) {
-        hit.forEachLeaf(leaf -> {
+        Hit.forEachLeaf(hit, leaf -> {
             if (leaf instanceof Hit.Value value && value.distanceName() != null) {
                 int at = distanceNames.indexOf(value.distanceName());
                 distances[at] = value.distance();
