@@ -115,6 +115,16 @@
     </dependency>
     <dependency>
       <groupId>io.clusterjar</groupId>
+      <artifactId>clusterjar-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-modules</artifactId>
       <scope>test</scope>
     </dependency>

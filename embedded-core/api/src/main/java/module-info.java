@@ -46,6 +46,9 @@ module io.clusterjar.core {
             io.clusterjar.edge;
     exports io.clusterjar.internal.report to
             io.clusterjar.junit5;
+    exports io.clusterjar.frameworks.recovery to
+            io.clusterjar.junit5,
+            io.clusterjar.spring;
     exports io.clusterjar.frameworks to
             io.clusterjar.edge,
             io.clusterjar.junit4,

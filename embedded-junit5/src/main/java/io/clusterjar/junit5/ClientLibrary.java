@@ -1,5 +1,7 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.frameworks.recovery.RecoverableClient;
+
 /**
  * Creates the clients of one library. An implementation is loaded only when a test needs it, so the library is
  * optional.
@@ -12,10 +14,7 @@ interface ClientLibrary {
      *
      * @param value the injected object
      * @param cleanup closes the client and its resources
+     * @param recovery reconnects the client after a reset, if it outlives a test
      */
-    record Client(Object value, AutoCloseable cleanup) {
-        static Client of(AutoCloseable value) {
-            return new Client(value, value);
-        }
-    }
+    record Client(Object value, AutoCloseable cleanup, RecoverableClient recovery) {}
 }

@@ -9,6 +9,7 @@ import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.MasterSuccessor;
 import io.clusterjar.frameworks.SeedAddress;
+import io.clusterjar.frameworks.recovery.ClientRecovery;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -103,6 +104,7 @@ final class ClientParameters {
         List<SeedAddress> addresses = master.isEmpty() ? addresses(request, clientType.kind(), info) : info.sentinels();
         checkCodec(request);
         ClientRequest clientRequest = new ClientRequest(
+                request.deployment(),
                 request.type(),
                 request.isCluster()
                         && clientType.kind() != ClientKind.STANDALONE
@@ -186,7 +188,8 @@ final class ClientParameters {
 
     private static ClientResource create(ParameterRequest request, ClientType clientType, ClientRequest clientRequest) {
         try {
-            return new ClientResource(library(clientType.library()).create(clientRequest));
+            ClientLibrary.Client client = library(clientType.library()).create(clientRequest);
+            return new ClientResource(client, request.registerIfShared(client.recovery()));
         } catch (LinkageError e) {
             throw linkageFailure(request, e);
         }
@@ -215,7 +218,7 @@ final class ClientParameters {
 
     /** A stored resource that JUnit closes with its context. */
     @SuppressWarnings("deprecation")
-    private record ClientResource(ClientLibrary.Client client)
+    private record ClientResource(ClientLibrary.Client client, ClientRecovery.@Nullable Registration registration)
             implements ExtensionContext.Store.CloseableResource, AutoCloseable {
         Object value() {
             return client.value();
@@ -223,10 +226,15 @@ final class ClientParameters {
 
         @Override
         public void close() {
-            try {
+            boolean interrupted = Thread.interrupted(); // Lettuce and Redisson would abandon their shutdown.
+            try (registration) {
                 client.cleanup().close();
             } catch (Exception e) {
                 throw new IllegalStateException("Failed to close the injected client " + client.value(), e);
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
             }
         }
     }

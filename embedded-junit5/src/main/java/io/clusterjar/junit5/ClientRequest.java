@@ -1,6 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.ClusterClock;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The specification of a client to create.
  *
+ * @param deployment the deployment to connect to
  * @param type the parameter type
  * @param cluster whether it is a cluster client
  * @param addresses the seed addresses; a standalone client uses the first
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock the clock of the client's timeouts, or null for real time
  */
 record ClientRequest(
+        RedisDeployment deployment,
         Class<?> type,
         boolean cluster,
         List<SeedAddress> addresses,

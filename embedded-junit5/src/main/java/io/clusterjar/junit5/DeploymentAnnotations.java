@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Finds the nearest deployment annotation: on the method, the class, its supertypes, then the enclosing classes.
@@ -55,6 +56,16 @@ final class DeploymentAnnotations {
             outermost = outermost.getParent().orElseThrow();
         }
         return outermost;
+    }
+
+    /** Throws if a life cycle method has one of our annotations, because JUnit ignores extensions there. */
+    static void requireNoneOn(Method lifeCycleMethod) {
+        List<Annotation> found = new ArrayList<>();
+        collect(lifeCycleMethod, found, new HashSet<>());
+        if (!found.isEmpty() || AnnotationSupport.isAnnotated(lifeCycleMethod, RedisChaos.class)) {
+            throw new ExtensionConfigurationException((found.isEmpty() ? "@RedisChaos" : text(found.get(0)))
+                    + " has no effect on " + lifeCycleMethod + "; move it to a test method or the test class");
+        }
     }
 
     static Optional<DeploymentRequest> findOn(AnnotatedElement element) {

@@ -7,9 +7,12 @@ import io.clusterjar.frameworks.DeclaredChaos;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -24,6 +27,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.opentest4j.TestAbortedException;
 
 /** Starts, resets and closes deployments, resolves parameters and reports failures. */
@@ -53,7 +58,14 @@ abstract sealed class DeploymentExtension
     @Override
     public void beforeAll(ExtensionContext context) {
         var declared = declared(context).orElse(null);
-        if (declared == null || declared.context() != context) {
+        if (declared == null) {
+            return;
+        }
+        DeploymentHolder running = DeploymentStore.running(context, declared).orElse(null);
+        if (running != null && hasBeforeAll(context.getRequiredTestClass())) {
+            running.resetIfUsed();
+        }
+        if (declared.context() != context) {
             return;
         }
         if (declared.isShared()) {
@@ -61,6 +73,11 @@ abstract sealed class DeploymentExtension
         } else {
             FallbackLocks.holdUntilEnd(context, declared.request().portNames());
         }
+    }
+
+    private static boolean hasBeforeAll(Class<?> testClass) {
+        return !AnnotationSupport.findAnnotatedMethods(testClass, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN)
+                .isEmpty();
     }
 
     /** Starts or resets the deployment of a test before a constructor with parameters runs. */
@@ -75,6 +92,10 @@ abstract sealed class DeploymentExtension
         }
         if (hasParameters && context.getTestMethod().isPresent() && !SimulatedClusterExtension.isSimulated(context)) {
             declared(context).ifPresent(declared -> DeploymentStore.of(context, declared));
+        } else if (hasParameters && context.getTestInstanceLifecycle().orElse(null) == Lifecycle.PER_CLASS) {
+            declared(context)
+                    .flatMap(declared -> DeploymentStore.running(context, declared))
+                    .ifPresent(DeploymentHolder::resetIfUsed);
         }
     }
 
@@ -140,7 +161,7 @@ abstract sealed class DeploymentExtension
         return !SimulatedClusterExtension.isSimulated(context)
                 && (DeploymentParameters.supports(parameter) || ClientParameters.isClient(parameter))
                 && resolvesParameters(context)
-                && !TestArguments.supplies(parameter, () -> hasCluster(context));
+                && !OtherResolvers.supply(parameter, context, () -> hasCluster(context));
     }
 
     private boolean hasCluster(ExtensionContext context) {
@@ -190,6 +211,38 @@ abstract sealed class DeploymentExtension
     @Override
     public void handleAfterAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         throw FailureHandler.withReport(failure, context);
+    }
+
+    @Override
+    public void interceptBeforeAllMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        DeploymentAnnotations.requireNoneOn(method.getExecutable());
+        invocation.proceed();
+    }
+
+    @Override
+    public void interceptBeforeEachMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        DeploymentAnnotations.requireNoneOn(method.getExecutable());
+        invocation.proceed();
+    }
+
+    @Override
+    public void interceptAfterEachMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        DeploymentAnnotations.requireNoneOn(method.getExecutable());
+        invocation.proceed();
+    }
+
+    @Override
+    public void interceptAfterAllMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        DeploymentAnnotations.requireNoneOn(method.getExecutable());
+        invocation.proceed();
     }
 
     @Override

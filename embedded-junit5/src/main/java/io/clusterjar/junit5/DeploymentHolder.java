@@ -4,6 +4,7 @@ import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.SavedIndexes;
+import io.clusterjar.frameworks.recovery.ClientRecovery;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,12 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     /** The indexes from before the first test. Null until then, and if classes share the deployment. */
     private @Nullable SavedIndexes initialIndexes;
 
+    /** Whether a test has begun since the last reset. */
+    private boolean usedByTest;
+
+    /** Null until a client outlives a test. */
+    private @Nullable ClientRecovery clients;
+
     private String currentTest = "";
 
     DeploymentHolder(Declaration declared, ExtensionContext context) {
@@ -46,6 +53,20 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
 
     RedisDeployment deployment() {
         return deployment;
+    }
+
+    synchronized ClientRecovery clients() {
+        if (clients == null) {
+            clients = new ClientRecovery(deployment);
+        }
+        return clients;
+    }
+
+    /** Removes what earlier tests have left, before code that prepares further tests. */
+    synchronized void resetIfUsed() {
+        if (usedByTest && currentTest.isEmpty() && request.lifecycle() != DeploymentLifecycle.PER_CLASS_WITHOUT_RESET) {
+            reset();
+        }
     }
 
     /** Records an access outside a test, which requires a reset before the next test. */
@@ -82,10 +103,20 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
             reset();
         }
         dirty = true;
+        usedByTest = true;
         currentTest = test;
     }
 
     private void reset() {
+        if (clients == null) {
+            resetNodes();
+        } else {
+            clients.cleanUp(this::resetNodes);
+        }
+        usedByTest = false;
+    }
+
+    private void resetNodes() {
         try {
             deployment.reset();
             if (initialIndexes != null) {

@@ -30,17 +30,18 @@ final class DeploymentStore {
 
     /** Same as {@link #of(ExtensionContext, Declaration)}, with the scope that owns the test's resources. */
     static Optional<DeploymentHolder> of(ExtensionContext context, ResourceScope scope, Declaration declared) {
-        boolean isTest = isTest(context) || scope instanceof ConstructorScope;
+        boolean isTest = isTest(context, scope);
         if (declared.isShared()) {
-            return Optional.of(isTest ? reserve(context, scope, declared) : outsideTests(declared));
+            return Optional.of(isTest ? reserve(context, scope, declared) : outsideTests(context, declared));
         }
         return isTest ? Optional.of(getOrStart(context, scope, declared)) : Optional.empty();
     }
 
     /** Excludes template contexts, which outlive all their invocations. */
-    private static boolean isTest(ExtensionContext context) {
+    static boolean isTest(ExtensionContext context, ResourceScope scope) {
         String id = context.getUniqueId();
-        return context.getTestMethod().isPresent() && !id.startsWith(TEMPLATE, id.lastIndexOf("/[") + 1);
+        return scope instanceof ConstructorScope
+                || (context.getTestMethod().isPresent() && !id.startsWith(TEMPLATE, id.lastIndexOf("/[") + 1));
     }
 
     /** Returns the running deployments, annotated ones first, without starting or reserving any. */
@@ -53,7 +54,7 @@ final class DeploymentStore {
                 .toList();
     }
 
-    private static Optional<DeploymentHolder> running(ExtensionContext context, Declaration declared) {
+    static Optional<DeploymentHolder> running(ExtensionContext context, Declaration declared) {
         if (declared.isShared() && declared.request().isPerRun() && JupiterVersion.V5_13.isAvailable()) {
             return Optional.ofNullable(
                     sessionStore(context).get(declared.request().declared(), DeploymentHolder.class));
@@ -76,8 +77,11 @@ final class DeploymentStore {
         return getOrStart(owner, ResourceScope.of(owner), declared);
     }
 
-    private static DeploymentHolder outsideTests(Declaration declared) {
+    private static DeploymentHolder outsideTests(ExtensionContext context, Declaration declared) {
         DeploymentHolder holder = start(declared);
+        if (context.getTestMethod().isPresent()) { // The argument factory of a parameterized test.
+            holder.resetIfUsed();
+        }
         holder.markDirty();
         return holder;
     }

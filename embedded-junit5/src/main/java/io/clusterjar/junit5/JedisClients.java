@@ -4,6 +4,7 @@ import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
 import io.clusterjar.frameworks.SeedAddress;
+import io.clusterjar.frameworks.recovery.JedisRecovery;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,9 +52,19 @@ final class JedisClients implements ClientLibrary {
             case "JedisPooled" -> pooled(request);
             case "JedisSentineled" -> sentineled(request);
             case "RedisSentinelClient" -> NewSentineled.create(request);
-            case "Jedis" -> Client.of(new Jedis(firstAddress(request), config(request)));
+            case "Jedis" -> single(request);
             default -> unified(request);
         };
+    }
+
+    private static Client single(ClientRequest request) {
+        JedisClientConfig config = config(request);
+        Jedis jedis = new Jedis(firstAddress(request), config);
+        return new Client(jedis, jedis, new JedisConnectionRecovery(jedis, config));
+    }
+
+    private static Client withPools(AutoCloseable client) {
+        return new Client(client, client, new JedisRecovery(client));
     }
 
     private static Client unified(ClientRequest request) {
@@ -89,7 +100,7 @@ final class JedisClients implements ClientLibrary {
     /** Calls a constructor that Jedis 8 has removed. */
     private static Client construct(String type, List<Class<?>> parameters, Object... arguments) {
         try {
-            return Client.of(Class.forName(PACKAGE + type, true, Jedis.class.getClassLoader())
+            return withPools(Class.forName(PACKAGE + type, true, Jedis.class.getClassLoader())
                     .asSubclass(AutoCloseable.class)
                     .getConstructor(parameters.toArray(Class<?>[]::new))
                     .newInstance(arguments));
@@ -148,7 +159,7 @@ final class JedisClients implements ClientLibrary {
     private static final class OldCluster {
         @SuppressWarnings("deprecation")
         static Client create(ClientRequest request) {
-            return Client.of(new JedisCluster(
+            return withPools(new JedisCluster(
                     new RotatingSet<>(addresses(request)), config(request), ATTEMPTS, MAX_RETRY_DURATION, pool()));
         }
     }
@@ -162,7 +173,7 @@ final class JedisClients implements ClientLibrary {
                     .maxTotalRetriesDuration(MAX_RETRY_DURATION)
                     .poolConfig(pool())
                     .build();
-            return Client.of(client);
+            return withPools(client);
         }
     }
 
@@ -187,13 +198,14 @@ final class JedisClients implements ClientLibrary {
                     new JedisSentinelPool(request.master(), addresses(request), config, sentinelConfig(request)),
                     Objects.requireNonNull(request.successor()),
                     master -> new ConnectionPool(master, config, pool()));
-            return construct("UnifiedJedis", List.of(ConnectionProvider.class), provider);
+            Client client = construct("UnifiedJedis", List.of(ConnectionProvider.class), provider);
+            return new Client(client.value(), client.cleanup(), provider);
         }
     }
 
     private static final class NewSentineled {
         static Client create(ClientRequest request) {
-            return Client.of(RedisSentinelClient.builder()
+            return withPools(RedisSentinelClient.builder()
                     .masterName(request.master())
                     .sentinels(addresses(request))
                     .clientConfig(config(request))
@@ -209,7 +221,7 @@ final class JedisClients implements ClientLibrary {
                     .clientConfig(config(request))
                     .poolConfig(pool())
                     .build();
-            return Client.of(client);
+            return withPools(client);
         }
     }
 }

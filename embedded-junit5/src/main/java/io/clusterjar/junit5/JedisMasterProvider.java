@@ -1,6 +1,8 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.frameworks.MasterSuccessor;
+import io.clusterjar.frameworks.recovery.JedisRecovery;
+import io.clusterjar.frameworks.recovery.RecoverableClient;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -15,7 +17,7 @@ import redis.clients.jedis.providers.ConnectionProvider;
  * replaces the pool. Thread-safe.
  */
 @SuppressWarnings("deprecation") // Later versions replace JedisSentinelPool.
-final class JedisMasterProvider implements ConnectionProvider {
+final class JedisMasterProvider implements ConnectionProvider, RecoverableClient {
     /** Follows the announcements of the sentinels. Its own connections are not used. */
     private final JedisSentinelPool sentinels;
 
@@ -50,6 +52,14 @@ final class JedisMasterProvider implements ConnectionProvider {
             pool = pools.apply(current);
         }
         return pool;
+    }
+
+    @Override
+    public synchronized void recover() {
+        new JedisRecovery(sentinels).recover();
+        if (pool != null) {
+            pool.clear();
+        }
     }
 
     private synchronized void closePool() {

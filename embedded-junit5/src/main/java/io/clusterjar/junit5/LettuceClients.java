@@ -5,6 +5,7 @@ import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
 import io.clusterjar.frameworks.SeedAddress;
+import io.clusterjar.frameworks.recovery.LettuceRecovery;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
@@ -113,10 +114,13 @@ final class LettuceClients implements ClientLibrary {
                 .timeoutOptions(timeoutOptions(request))
                 .build());
         try {
-            return new Client(clusterValue(request.type().getSimpleName(), client), () -> {
-                client.prepareShutdown();
-                shutdown(client, resources);
-            });
+            return new Client(
+                    clusterValue(request.type().getSimpleName(), client),
+                    () -> {
+                        client.prepareShutdown();
+                        shutdown(client, resources);
+                    },
+                    new LettuceRecovery(client, request.deployment()));
         } catch (RuntimeException e) {
             shutdown(client, resources);
             throw e;
@@ -140,7 +144,14 @@ final class LettuceClients implements ClientLibrary {
                 .timeoutOptions(timeoutOptions(request))
                 .build());
         try {
-            return new Client(standaloneValue(request, client), () -> shutdown(client, resources));
+            Object value = standaloneValue(request, client);
+            LettuceRecovery recovery = new LettuceRecovery(client, request.deployment());
+            return new Client(value, () -> shutdown(client, resources), () -> {
+                recovery.recover();
+                if (client instanceof LettuceSentinelClient) {
+                    recovery.refreshFromSentinels(value);
+                }
+            });
         } catch (RuntimeException e) {
             shutdown(client, resources);
             throw e;
@@ -217,8 +228,11 @@ final class LettuceClients implements ClientLibrary {
     }
 
     private static void shutdown(AbstractRedisClient client, ClientResources resources) {
-        client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
-        shutdown(resources);
+        try {
+            client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+        } finally {
+            shutdown(resources);
+        }
     }
 
     private static void shutdown(ClientResources resources) {

@@ -8,14 +8,18 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.StableEndpoint;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.recovery.ClientRecovery;
+import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
@@ -27,12 +31,16 @@ final class ParameterRequest {
     private final RedisDeployment deployment;
     private final String source;
 
+    /** The deployment's holder if the value outlives a test, and otherwise null. */
+    private final @Nullable DeploymentHolder sharedHolder;
+
     ParameterRequest(ParameterContext parameter, ExtensionContext context, Optional<Declaration> declared) {
         this.parameter = parameter;
         this.scope = ResourceScope.of(parameter, context);
         DeploymentHolder holder = declared.flatMap(declaration -> DeploymentStore.of(context, scope, declaration))
                 .orElseThrow(() -> error(missingReason(declared, scope)));
         this.deployment = holder.deployment();
+        this.sharedHolder = DeploymentStore.isTest(context, scope) ? null : holder;
         this.source = declared.orElseThrow().request().toString(); // the holder may have been started for another class
         checkQualifiers();
     }
@@ -43,6 +51,7 @@ final class ParameterRequest {
         this.scope = ResourceScope.of(parameter, context);
         this.deployment = deployment;
         this.source = source;
+        this.sharedHolder = null;
         checkQualifiers();
     }
 
@@ -92,6 +101,14 @@ final class ParameterRequest {
     /** Returns the scope that owns the resolved value. */
     ResourceScope scope() {
         return scope;
+    }
+
+    /** Makes each reset recover a client that outlives a test. Returns null for the client of one test. */
+    ClientRecovery.@Nullable Registration registerIfShared(RecoverableClient client) {
+        Executable owner = parameter.getDeclaringExecutable();
+        return sharedHolder == null
+                ? null
+                : sharedHolder.clients().register("the " + type().getSimpleName() + " parameter of " + owner, client);
     }
 
     RedisDeployment deployment() {

@@ -1,6 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
+import io.clusterjar.frameworks.recovery.RedissonRecovery;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -68,7 +69,10 @@ final class RedissonClients implements ClientLibrary {
                     .setAddress(urls[0]);
         }
         RedissonClient client = Redisson.create(config);
-        return new Client(client, () -> client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS));
+        return new Client(
+                client,
+                () -> client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS),
+                new RedissonRecovery(client, request.deployment()));
     }
 
     private static URL url(Path file) {

@@ -40,7 +40,8 @@
  *
  * <p>Injected clients are configured to recover quickly from a failover, and are closed automatically. A test shares
  * its clients with its {@code @BeforeEach} and {@code @AfterEach} methods. Clients for {@code @BeforeAll} and for
- * per-class test instances belong to the class.
+ * per-class test instances belong to the class, and the reset reconnects them after a test with a fault. A parameter
+ * that a parameterized test or another extension supplies is not injected.
  *
  * <h2>Parallel execution</h2>
  *

@@ -100,13 +100,19 @@ final class ApplicationConnector {
         beans.registerSingleton(
                 "embeddedRedisClientPostProcessor",
                 new ClientPostProcessor(beans, context.getEnvironment(), deployment));
+        ContextCleanup cleanup = ContextCleanup.in(beans);
+        if (cleanup != null) {
+            beans.registerSingleton(
+                    "embeddedRedisRecoveryRegistrar",
+                    new RecoveryRegistrar(context, cleanup.clients(), deployment.get()));
+        }
         Class<?> customizer = OptionalTypes.find(REDISSON_CUSTOMIZER);
         if (customizer != null) {
             // Among customizers of equal order, Spring calls a singleton after those with a bean definition.
             beans.registerSingleton(
                     "embeddedRedisRedissonCustomizer",
                     Proxies.customizer(customizer, Ordered.LOWEST_PRECEDENCE, config -> new RedissonConfig(config)
-                            .redirectTo(deployment.get())));
+                            .redirectTo(deployment.get(), context.getEnvironment())));
         }
         return connector;
     }
@@ -115,6 +121,9 @@ final class ApplicationConnector {
     void publish(RedisDeployment started) {
         login = ConnectionProperties.withdraw(context.getEnvironment()).validIn(started);
         ConnectionProperties.publish(started, context.getEnvironment(), login);
+        if (completed) { // Until then, the application can add property sources.
+            KeptSslBundle.validate(context.getEnvironment(), started);
+        }
     }
 
     private void publishWithDetails() {
@@ -122,8 +131,7 @@ final class ApplicationConnector {
         if (detailsType != null) {
             beans.destroySingleton(DETAILS);
             beans.registerSingleton(
-                    DETAILS,
-                    ConnectionDetailsBean.create(detailsType, deployment.get(), context.getEnvironment(), login));
+                    DETAILS, ConnectionDetailsBean.create(detailsType, deployment.get(), context, login));
         }
     }
 
@@ -163,7 +171,7 @@ final class ApplicationConnector {
                     ? ClientLogin.ofDetails(type, beans.getBean(replaced.get(0)))
                             .validIn(started)
                     : login;
-            return ConnectionDetailsBean.create(type, started, context.getEnvironment(), kept);
+            return ConnectionDetailsBean.create(type, started, context, kept);
         });
         definition.setPrimary(true);
         definition.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);

@@ -6,6 +6,9 @@ import io.clusterjar.RedisDeployment;
  * The cleanup that runs before each test method and its {@code @BeforeEach} methods. Classes that differ only in this
  * setting share one context and deployment.
  *
+ * <p>After a test with a fault, {@link #EMPTY} and {@link #RESET} also reconnect the application's clients and
+ * listeners, and also run before and after a class. Both delete the consumer groups that are not in the initial data.
+ *
  * @since 0.1.0
  */
 public enum BetweenTests {
@@ -24,7 +27,7 @@ public enum BetweenTests {
 
     /**
      * Restores the initial state with {@link RedisDeployment#reset()}. This also discards what the application set up
-     * at startup, such as consumer groups or the {@code notify-keyspace-events} value that Spring Session needs. In
+     * at startup, such as the {@code notify-keyspace-events} value that Spring Session needs. In
      * that case, set {@code config = "notify-keyspace-events=Egx"} or use {@link #EMPTY}. External servers keep their
      * keys unless {@link io.clusterjar.ExternalData} allows flushing. The Search indexes that existed before the
      * context's first test are created again.

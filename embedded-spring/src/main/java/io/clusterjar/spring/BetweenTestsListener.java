@@ -1,10 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.frameworks.DataCleanup;
-import io.clusterjar.frameworks.SavedIndexes;
 import java.util.List;
-import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
@@ -20,8 +17,6 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
      */
     private static final int ORDER = 3_500;
 
-    private static final boolean HAS_CLIENTS = OptionalTypes.has(ClientPostProcessor.FACTORY_TYPE);
-
     @Override
     public int getOrder() {
         return ORDER;
@@ -29,29 +24,30 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
 
     @Override
     public void beforeTestMethod(TestContext test) {
-        BetweenTests cleanup = CleanupSettings.of(test).mode();
-        boolean hasDeployment =
-                test.hasApplicationContext() && test.getApplicationContext().containsBean(DeploymentBeans.BASELINE);
-        if (cleanup == BetweenTests.KEEP && !hasDeployment) {
-            return;
+        BetweenTests mode = CleanupSettings.of(test).mode();
+        if (mode != BetweenTests.KEEP || test.hasApplicationContext()) {
+            ContextCleanup cleanup = ContextCleanup.in(test.getApplicationContext());
+            if (cleanup != null) {
+                cleanup.beforeTest(mode);
+            } else if (!DeploymentAnnotation.findAll(test.getTestClass(), TestAnnotations::find)
+                    .isEmpty()) {
+                throw new IllegalStateException(
+                        "The annotation on " + test.getTestClass().getName()
+                                + " has started no Redis, because the context was loaded without the default customizers. Set"
+                                + " mergeMode = MERGE_WITH_DEFAULTS in @ContextCustomizerFactories");
+            }
         }
-        ApplicationContext context = test.getApplicationContext();
-        RedisDeployment deployment = context.getBean(DeploymentBeans.NAME, RedisDeployment.class);
-        CleanupBaseline baseline = context.getBean(DeploymentBeans.BASELINE, CleanupBaseline.class);
-        SavedIndexes indexes = baseline.startupIndexes(deployment); // Also for KEEP: a later class may reset.
-        if (cleanup == BetweenTests.KEEP) {
-            return;
-        }
-        boolean unchanged = baseline.isUnchanged(deployment); // If so, the connections are intact.
-        if (cleanup == BetweenTests.RESET) {
-            deployment.reset();
-            indexes.restoreAfterReset();
-        } else {
-            DataCleanup.healAndFlush(deployment);
-        }
-        baseline.update(deployment);
-        if (!unchanged && HAS_CLIENTS) {
-            SharedConnections.renew(context);
+    }
+
+    /** Protects a later class without a cleanup, and the beans that Spring stops when it pauses or closes the context. */
+    @Override
+    public void afterTestClass(TestContext test) {
+        BetweenTests mode = CleanupSettings.of(test).mode();
+        if (mode != BetweenTests.KEEP && test.hasApplicationContext()) {
+            ContextCleanup cleanup = ContextCleanup.in(test.getApplicationContext());
+            if (cleanup != null) {
+                cleanup.betweenClasses(mode);
+            }
         }
     }
 

@@ -16,6 +16,9 @@ final class ChaosListener implements TestExecutionListener, Ordered {
 
     private static final String ATTRIBUTE = ChaosListener.class.getName();
 
+    /** One listener serves one test class. */
+    private volatile boolean checked;
+
     @Override
     public int getOrder() {
         return ORDER;
@@ -23,6 +26,12 @@ final class ChaosListener implements TestExecutionListener, Ordered {
 
     @Override
     public void beforeTestExecution(TestContext test) {
+        if (!checked
+                && test.hasApplicationContext()
+                && test.getApplicationContext().containsBean(DeploymentBeans.NAME)) {
+            AnnotationCheck.requireChaosOnTests(test.getTestClass());
+            checked = true;
+        }
         EmbeddedRedisChaos declared =
                 AnnotatedElementUtils.findMergedAnnotation(test.getTestMethod(), EmbeddedRedisChaos.class);
         if (declared == null) {

@@ -15,8 +15,9 @@ record CleanupSettings(BetweenTests mode, boolean failsOnFaultsLeft) {
 
     /** Returns the settings of the configuration class that started the deployment, or else of the test class. */
     static CleanupSettings of(TestContext test) {
-        if (test.hasApplicationContext() && test.getApplicationContext().containsBean(DeploymentBeans.CLEANUP)) {
-            return test.getApplicationContext().getBean(DeploymentBeans.CLEANUP, CleanupSettings.class);
+        if (test.hasApplicationContext()
+                && test.getApplicationContext().containsBean(DeploymentBeans.CLEANUP_SETTINGS)) {
+            return test.getApplicationContext().getBean(DeploymentBeans.CLEANUP_SETTINGS, CleanupSettings.class);
         }
         // Cached, because the lookup searches all supertypes and enclosing classes.
         if (test.getAttribute(CleanupSettings.class.getName()) instanceof CleanupSettings cached) {

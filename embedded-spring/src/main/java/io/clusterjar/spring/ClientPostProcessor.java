@@ -27,8 +27,8 @@ final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
     /** The property that lists the client beans which may use another server. */
     private static final String EXTERNAL_CLIENTS = "clusterjar.external-clients";
 
-    private static final String REDISSON = "org.redisson.Redisson";
-    private static final String REDISSON_FACTORY = "org.redisson.spring.data.connection.RedissonConnectionFactory";
+    static final String REDISSON = "org.redisson.Redisson";
+    static final String REDISSON_FACTORY = "org.redisson.spring.data.connection.RedissonConnectionFactory";
 
     private final @Nullable Class<?> propertiesType = BootVersion.CURRENT.propertiesType();
     private final @Nullable Class<?> factoryType = OptionalTypes.find(FACTORY_TYPE);
@@ -64,7 +64,7 @@ final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
                 && isDefinedIn("org.springframework.boot.", name)) {
             ConnectionFactoryConfig config = ConnectionFactoryConfig.of(bean);
             if (config != null) {
-                config.redirectTo(deployment.get(), beans);
+                config.redirectTo(deployment.get(), beans, environment);
             }
         }
         check(bean, name);
@@ -158,7 +158,7 @@ final class ClientPostProcessor implements BeanPostProcessor, PriorityOrdered {
         return config == null ? List.of() : config.addresses();
     }
 
-    private static List<SeedAddress> addressesOfRedisson(Object client) {
+    static List<SeedAddress> addressesOfRedisson(Object client) {
         Object config = new DirectFieldAccessor(client).getPropertyValue("config");
         return config == null ? List.of() : new RedissonConfig(config).addresses();
     }

@@ -127,7 +127,7 @@ record ConfiguredDeployments(ConfigurableApplicationContext context, Mode mode) 
                 () -> annotation.declared().start(BeanUtils::instantiateClass));
         try {
             DeploymentBeans.register(deployment, deployment::close, annotation.defaults(), context);
-            beans.registerSingleton(DeploymentBeans.CLEANUP, annotation.cleanup());
+            beans.registerSingleton(DeploymentBeans.CLEANUP_SETTINGS, annotation.cleanup());
             logAddresses(deployment);
         } catch (RuntimeException | Error e) {
             deployment.close();

@@ -15,6 +15,7 @@ final class ConfiguredDeploymentsCustomizerFactory implements ContextCustomizerF
     @Override
     public ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> configAttributes) {
+        AnnotationCheck.requireListeners(testClass);
         return new Customizer();
     }
 

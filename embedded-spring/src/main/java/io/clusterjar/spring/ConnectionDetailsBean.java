@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
@@ -18,11 +19,14 @@ final class ConnectionDetailsBean {
     private ConnectionDetailsBean() {}
 
     static Object create(
-            Class<?> type, RedisDeployment deployment, ConfigurableEnvironment environment, ClientLogin login) {
+            Class<?> type, RedisDeployment deployment, ConfigurableApplicationContext context, ClientLogin login) {
+        ConfigurableEnvironment environment = context.getEnvironment();
         Map<String, @Nullable Object> details = settings(login.credentials());
         Map<String, @Nullable Object> topology = new LinkedHashMap<>();
         // Spring Boot 4 reads the bundle from the details, and 3.5 from the topology.
-        Object bundle = SslBundleFactory.of(deployment);
+        Object bundle = KeptSslBundle.isRequested(environment)
+                ? SslBundleFactory.ofApplication(context)
+                : SslBundleFactory.of(deployment);
         details.put("getSslBundle", bundle);
         topology.put("getSslBundle", bundle);
         topology.put("getDatabase", login.database());

@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.RedisConfiguration.ClusterConfiguration;
@@ -67,7 +68,7 @@ final class ConnectionFactoryConfig {
     }
 
     /** Makes the factory use the deployment. A configuration that already names the deployment is kept. */
-    void redirectTo(RedisDeployment deployment, ListableBeanFactory beans) {
+    void redirectTo(RedisDeployment deployment, ListableBeanFactory beans, Environment environment) {
         RedisConfiguration own = reaches(current, deployment) ? ignoredBean(deployment, beans) : current;
         if (own != null) {
             RedisConfiguration replacement = create(deployment, own);
@@ -75,6 +76,9 @@ final class ConnectionFactoryConfig {
             if (replacement instanceof RedisStandaloneConfiguration) {
                 fields.setPropertyValue("standaloneConfig", replacement);
             }
+        }
+        if (KeptSslBundle.isRequested(environment)) {
+            return;
         }
         Object client = Objects.requireNonNull(fields.getPropertyValue("clientConfiguration"));
         boolean hasBundle = own == null && BootVersion.CURRENT.hasSslBundleInDetails();

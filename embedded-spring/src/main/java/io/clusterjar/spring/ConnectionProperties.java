@@ -54,6 +54,10 @@ final class ConnectionProperties {
         putAddresses(properties, deployment, environment, login);
         putCredentials(properties, environment, "", login.credentials());
         putTls(properties, deployment);
+        if (KeptSslBundle.isRequested(environment)) {
+            properties.remove(PREFIX + "ssl.enabled");
+            properties.remove(PREFIX + "ssl.bundle");
+        }
         new LinkedHashMap<>(properties).forEach((name, value) -> {
             if (name.startsWith(PREFIX)) {
                 properties.put(PORTABLE_PREFIX + name.substring(PREFIX.length()), value);

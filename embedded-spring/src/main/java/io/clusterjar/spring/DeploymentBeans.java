@@ -11,11 +11,11 @@ final class DeploymentBeans {
     /** The bean name of the deployment. */
     static final String NAME = "embeddedRedis";
 
-    /** The bean name of its {@link CleanupBaseline}. */
-    static final String BASELINE = "embeddedRedisBeginning";
+    /** The bean name of its {@link ContextCleanup}. */
+    static final String CLEANUP = "embeddedRedisBeginning";
 
     /** The bean name of the {@link CleanupSettings} of an annotated configuration class. */
-    static final String CLEANUP = "embeddedRedisCleanup";
+    static final String CLEANUP_SETTINGS = "embeddedRedisCleanup";
 
     private DeploymentBeans() {}
 
@@ -43,7 +43,7 @@ final class DeploymentBeans {
         beans.registerSingleton("embeddedRedisNetwork", deployment.network());
         beans.registerSingleton("embeddedRedisClock", deployment.clock());
         beans.registerSingleton("embeddedRedisAwait", deployment.await());
-        beans.registerSingleton(BASELINE, new CleanupBaseline(deployment));
+        beans.registerSingleton(CLEANUP, new ContextCleanup(deployment));
 
         ApplicationConnector.connect(context, deployment);
         if (defaults != ClientDefaults.NONE) {

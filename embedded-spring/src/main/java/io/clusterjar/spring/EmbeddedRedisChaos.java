@@ -21,6 +21,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
+@RequiresSpring
 public @interface EmbeddedRedisChaos {
     /**
      * A {@link io.clusterjar.simulation.plan.FaultMix}, such as {@code "standard perMinute=12 crash=0"}, or a fault

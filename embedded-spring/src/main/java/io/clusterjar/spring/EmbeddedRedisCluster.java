@@ -17,7 +17,7 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * @SpringBootTest
- * @EmbeddedRedisCluster(masters = 3, replicas = 1)
+ * @EmbeddedRedisCluster(masters = 3, replicas = 1, betweenTests = BetweenTests.RESET)
  * class CartTest {
  *     @Autowired StringRedisTemplate redis;
  *     @Autowired EmbeddedCluster cluster;
@@ -44,6 +44,7 @@ import java.lang.annotation.Target;
 @Inherited
 @Documented
 @LocksContext
+@RequiresSpring
 public @interface EmbeddedRedisCluster {
     /** The number of masters, at least 1. Automatic failover requires 3. */
     int masters() default 3;

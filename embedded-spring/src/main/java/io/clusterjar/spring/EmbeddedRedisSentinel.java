@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * @SpringBootTest
- * @EmbeddedRedisSentinel(replicas = 2)
+ * @EmbeddedRedisSentinel(replicas = 2, betweenTests = BetweenTests.RESET)
  * class OrdersTest {
  *     @Autowired StringRedisTemplate redis;
  *     @Autowired EmbeddedSentinel deployment;
@@ -41,6 +41,7 @@ import java.lang.annotation.Target;
 @Inherited
 @Documented
 @LocksContext
+@RequiresSpring
 public @interface EmbeddedRedisSentinel {
     /** The master names. One master is started for each name, and the application uses the first. */
     String[] masters() default {"mymaster"};

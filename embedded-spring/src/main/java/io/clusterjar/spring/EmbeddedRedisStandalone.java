@@ -41,6 +41,7 @@ import java.lang.annotation.Target;
 @Inherited
 @Documented
 @LocksContext
+@RequiresSpring
 public @interface EmbeddedRedisStandalone {
     /** The number of replicas per master, at least 0. */
     int replicas() default 0;

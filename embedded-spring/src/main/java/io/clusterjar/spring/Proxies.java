@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.util.ClassUtils;
@@ -13,13 +14,20 @@ import org.springframework.util.ClassUtils;
 final class Proxies {
     private Proxies() {}
 
-    /** Returns an object whose methods return the values given by name. Other methods must be default methods. */
+    /**
+     * Returns an object whose methods return the values given by name. A {@link Supplier} is evaluated at each call.
+     * Other methods must be default methods.
+     */
     static Object returning(Class<?> type, Map<String, @Nullable Object> values) {
         return create(
                 (self, method, arguments) -> values.containsKey(method.getName())
-                        ? values.get(method.getName())
+                        ? evaluate(values.get(method.getName()))
                         : InvocationHandler.invokeDefault(self, method, arguments),
                 type);
+    }
+
+    private static @Nullable Object evaluate(@Nullable Object value) {
+        return value instanceof Supplier<?> supplier ? supplier.get() : value;
     }
 
     /** Returns an object with the interfaces of {@code target}, whose named methods return the given values. */

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -55,7 +56,7 @@ final class RedissonConfig {
     }
 
     /** Makes the client use the deployment. Addresses that already name the deployment are kept. */
-    void redirectTo(RedisDeployment deployment) {
+    void redirectTo(RedisDeployment deployment, Environment environment) {
         ConnectionInfo info = ConnectionInfo.of(deployment);
         Mode own = mode();
         ClientCredentials inUrl = urls().isEmpty() ? null : ClientLogin.userIn(urls().get(0));
@@ -78,7 +79,7 @@ final class RedissonConfig {
         }
         setAddresses(mode, addresses, deployment.usesTls() ? "rediss://" : "redis://");
         setLogin(mode, inUrl, deployment, info);
-        if (deployment.usesTls()) {
+        if (deployment.usesTls() && !KeptSslBundle.isRequested(environment)) {
             setCertificates(servers, deployment);
         }
     }

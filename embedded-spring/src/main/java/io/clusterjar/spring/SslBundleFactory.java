@@ -3,15 +3,23 @@ package io.clusterjar.spring;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.Tls;
 import io.clusterjar.frameworks.ConnectionInfo;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+import org.springframework.context.ApplicationContext;
 
-/** Converts the certificates of a deployment to an SSL bundle. */
+/** Provides the SSL bundle of the connection details. */
 final class SslBundleFactory {
     private SslBundleFactory() {}
+
+    /** Returns a lookup of the application's own bundle, which does not exist yet and can be reloaded. */
+    static Supplier<SslBundle> ofApplication(ApplicationContext context) {
+        return () -> context.getBean(SslBundles.class).getBundle(KeptSslBundle.name(context.getEnvironment()));
+    }
 
     /**
      * Returns null if the deployment does not use TLS. The bundle verifies host names, unless the certificate is from a

@@ -31,11 +31,11 @@ final class TestLockListener implements TestExecutionListener, Ordered {
     public void beforeTestMethod(TestContext test) throws InterruptedException {
         if (JUNIT_LOCKS
                 || !test.hasApplicationContext()
-                || !test.getApplicationContext().containsBean(DeploymentBeans.BASELINE)) {
+                || !test.getApplicationContext().containsBean(DeploymentBeans.CLEANUP)) {
             return;
         }
         Semaphore lock = test.getApplicationContext()
-                .getBean(DeploymentBeans.BASELINE, CleanupBaseline.class)
+                .getBean(DeploymentBeans.CLEANUP, ContextCleanup.class)
                 .lock();
         int count = CleanupSettings.of(test).isExclusive() ? Integer.MAX_VALUE : 1;
         if (!lock.tryAcquire(count, MAX_WAIT_MINUTES, TimeUnit.MINUTES)) {

@@ -11,7 +11,8 @@
  *
  * <p>The addresses, password and TLS settings are also published as {@code spring.data.redis.*} properties
  * ({@code spring.redis.*} in Spring Boot 2.7) with the highest precedence. The application keeps its database number,
- * and its user name and password if the deployment defines that user.
+ * and its user name and password if the deployment defines that user. With {@code clusterjar.keep-ssl-bundle=true}, it
+ * also keeps its SSL bundle.
  *
  * <p>The auto-configured connection factory and the client of Redisson's starter use the deployment, whatever the
  * application's properties, configuration beans and customizers name. Clients that the application builds are not
@@ -28,9 +29,9 @@
  * <h2>Between tests</h2>
  *
  * Data lives as long as the context unless {@link BetweenTests} selects a cleanup. After a cleanup, the application's
- * shared connections are ready to use; message listeners reconnect on their own schedule. If a class cleans up or
- * checks for remaining faults, a resource lock prevents classes with the same deployment from running in parallel with
- * it.
+ * connection factories, Redisson clients and listener containers are ready to use, or a warning names the bean. If a
+ * class cleans up or checks for remaining faults, a resource lock prevents classes with the same deployment from running
+ * in parallel with it.
  *
  * <h2>Failure reports</h2>
  *

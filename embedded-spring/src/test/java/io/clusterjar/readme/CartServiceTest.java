@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.spring.BetweenTests;
 import io.clusterjar.spring.ClientDefaults;
 import io.clusterjar.spring.EmbeddedRedisCluster;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,11 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 @SpringBootTest
-@EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.FAST_FAILOVER)
+@EmbeddedRedisCluster(
+        masters = 3,
+        replicas = 1,
+        betweenTests = BetweenTests.RESET,
+        clientDefaults = ClientDefaults.FAST_FAILOVER)
 class CartServiceTest {
     @Autowired
     StringRedisTemplate redis; // or your own service

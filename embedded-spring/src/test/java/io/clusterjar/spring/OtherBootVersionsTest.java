@@ -35,6 +35,9 @@ class OtherBootVersionsTest {
                 "-Dredisson=" + redisson,
                 "-Dredisson.data=" + redissonData,
                 "-DexcludedGroups=long"));
+        if (boot.startsWith("2.")) {
+            Files.delete(directory.resolve(TESTS).resolve("InjectedCombination.java"));
+        }
         if (boot.startsWith("2.") || boot.startsWith("3.0.")) {
             Files.delete(directory.resolve(TESTS).resolve("ServiceConnectionTest.java"));
         } else {
@@ -43,7 +46,7 @@ class OtherBootVersionsTest {
 
         assertThat(project.test(arguments.toArray(String[]::new)))
                 .contains("WholeApplicationTest$LettuceInACluster", "AutoConfiguredClientTest", "OwnClientTest")
-                .containsPattern("Tests run: \\d\\d, Failures: 0, Errors: 0, Skipped: [0-2]\\R");
+                .containsPattern("Tests run: \\d{2,3}, Failures: 0, Errors: 0, Skipped: [0-2]\\R");
     }
 
     @ParameterizedTest

@@ -5,10 +5,12 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.access.Handles;
+import io.clusterjar.engine.node.NodeData;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.managed.ControlPlane;
+import java.util.List;
 
 /** Cleans up between tests without a reset, so that roles, parameters and Search indexes are kept. */
 public final class DataCleanup {
@@ -36,10 +38,11 @@ public final class DataCleanup {
         }
         SavedIndexes indexes = new SavedIndexes(handle); // FLUSHALL drops them.
         try {
-            handle.masters().forEach(master -> master.execute("FLUSHALL"));
-            indexes.restoreAfterFlush();
             deployment.atSafepoint(launcher::restoreClocks); // The waits have advanced the clock.
-            if (InternalCalls.call(() -> launcher.data().restore(launcher))) {
+            boolean hasData = deployment.usesRedisServer()
+                    ? replaceData(deployment, indexes)
+                    : deployment.callAtSafepoint(() -> replaceDataAtomically(deployment, indexes));
+            if (hasData || !indexes.isEmpty()) {
                 handle.await().replicated();
             }
             deployment.atSafepoint(() -> {
@@ -51,5 +54,26 @@ public final class DataCleanup {
             deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
             indexes.restoreAfterReset();
         }
+    }
+
+    /** Hides the empty state from blocked clients. {@code XREADGROUP} would fail, although its group is restored. */
+    private static boolean replaceDataAtomically(Deployment deployment, SavedIndexes indexes) {
+        List<NodeData> masters = deployment.masters().stream()
+                .map(master -> master.managedNode().redisNode().data())
+                .toList();
+        masters.forEach(data -> data.setBlockedClientsHeld(true));
+        try {
+            return replaceData(deployment, indexes);
+        } finally {
+            masters.forEach(data -> data.setBlockedClientsHeld(false));
+        }
+    }
+
+    /** Returns true if there is initial data. */
+    private static boolean replaceData(Deployment deployment, SavedIndexes indexes) {
+        deployment.masters().forEach(master -> master.execute("FLUSHALL"));
+        indexes.restoreAfterFlush();
+        Launcher launcher = deployment.launcher();
+        return InternalCalls.call(() -> launcher.data().restore(launcher));
     }
 }

@@ -31,11 +31,14 @@ public final class SavedIndexes {
         }
     }
 
-    /** Gives each master its own definitions again, and waits for the replicas. */
+    boolean isEmpty() {
+        return byMaster.isEmpty();
+    }
+
+    /** Gives each master its own definitions again. */
     void restoreAfterFlush() {
         if (!byMaster.isEmpty()) {
             deployment.atSafepoint(() -> byMaster.forEach(this::restore));
-            handle.await().replicated();
         }
     }
 

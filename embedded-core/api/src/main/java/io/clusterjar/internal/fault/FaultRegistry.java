@@ -74,10 +74,16 @@ public final class FaultRegistry {
     private volatile List<Entry> entries = List.of();
 
     private long lastId;
+    private long disruptionCount;
 
     public FaultRegistry(Deployment deployment) {
         this.deployment = deployment;
         this.launcher = deployment.launcher();
+    }
+
+    /** Returns the number of faults ever injected, except those of the cluster clock. Called at a safepoint. */
+    public long disruptionCount() {
+        return disruptionCount;
     }
 
     Launcher launcher() {
@@ -105,6 +111,9 @@ public final class FaultRegistry {
                 List<Entry> all = new ArrayList<>(entries);
                 all.add(entry);
                 entries = all;
+                if (entry.target() != Target.CLUSTER_CLOCK) {
+                    disruptionCount++;
+                }
                 recorder.faultHistory()
                         .onInjected(
                                 new RecordedFault(entry.fault),

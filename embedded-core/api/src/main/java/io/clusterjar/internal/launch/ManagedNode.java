@@ -103,6 +103,11 @@ public final class ManagedNode {
         return failedRequests;
     }
 
+    /** Returns the number of clients that the current process has disconnected. Only an embedded node counts them. */
+    public long disconnectedClients() {
+        return !isDown() && instance() instanceof RedisNode node ? node.disconnectedClients() : 0;
+    }
+
     /** Returns the address that clients connect to. */
     public Address address() {
         return addresses.current();

@@ -162,4 +162,8 @@ public enum EventKind {
             default -> false;
         };
     }
+
+    boolean affectsClients() {
+        return group == Group.LIFE || group == Group.FAULT || this == ROLE || this == SLOTS;
+    }
 }

@@ -66,6 +66,7 @@ public final class TimelineRecorder {
     private long startNs;
     private long nextNumber;
     private long faultNumber;
+    private long changeCount;
     private long nextFaultId;
     /** The cursor at the last {@link #clear}, which takes one cursor value itself. */
     private long baseCursor;
@@ -173,6 +174,9 @@ public final class TimelineRecorder {
         long atNs = nowNs.getAsLong() - startNs;
         long eventNumber = nextNumber++;
         ring(kind, lane).add(eventNumber, atNs, kind, lane, other, a, b, c, text);
+        if (kind.affectsClients()) {
+            changeCount++;
+        }
         if (kind == EventKind.ROLE && lane != null) {
             Long firstRole = firstRoles.putIfAbsent(lane, a);
             if (firstRole != null && firstRole != a) {
@@ -266,6 +270,11 @@ public final class TimelineRecorder {
                 all.remove();
             }
         }
+    }
+
+    /** Returns the number of events ever recorded that can break a client's connections or outdate its topology. */
+    public synchronized long changeCount() {
+        return changeCount;
     }
 
     /** Returns the number of network faults ever injected, including evicted and cleared ones. */

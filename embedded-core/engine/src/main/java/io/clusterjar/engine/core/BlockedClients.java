@@ -58,6 +58,7 @@ public final class BlockedClients implements KeyListener {
     private long timerAtMs;
     private long nextSequence;
     private boolean serving;
+    private boolean held;
     /** The deadline of the command being retried. It is kept if the command blocks again. */
     private long retryDeadlineMs;
 
@@ -325,9 +326,14 @@ public final class BlockedClients implements KeyListener {
         }
     }
 
+    /** Stops or resumes serving the clients of ready keys, so that they see several commands as one change. */
+    public void setHeld(boolean held) {
+        this.held = held;
+    }
+
     /** Retries the commands blocked on ready keys, until no key is ready. */
     void serve() {
-        if (serving || ready.isEmpty() || execution.isSuspended()) {
+        if (serving || held || ready.isEmpty() || execution.isSuspended()) {
             return;
         }
         serving = true;

@@ -13,6 +13,7 @@ public final class Connections {
     private final Map<Long, Connection> byId = new LinkedHashMap<>();
     private final NodeEnvironment env;
     private long nextId = 1;
+    private long disconnectedClients;
 
     Connections(NodeEnvironment env) {
         this.env = env;
@@ -45,7 +46,22 @@ public final class Connections {
     }
 
     void remove(Connection client) {
-        byId.remove(client.id());
+        if (byId.remove(client.id()) != null && isDisconnectedClient(client)) {
+            disconnectedClients++;
+        }
+    }
+
+    private static boolean isDisconnectedClient(Connection client) {
+        Command last = client.lastCommand();
+        return client.kind() == Caller.Kind.CLIENT
+                && !client.isPeerClosed()
+                && !client.session().isSentinel()
+                && (last == null || !last.name().equals("quit"));
+    }
+
+    /** Returns the number of client connections that the node has closed without a request by their client. */
+    public long disconnectedClients() {
+        return disconnectedClients;
     }
 
     void onSettingsChanged() {

@@ -60,6 +60,11 @@ public final class NodeData {
         return cluster != null && cluster.state().importingFrom(slot) != null;
     }
 
+    /** Stops or resumes serving the clients that are blocked on keys. The next iteration serves them. */
+    public void setBlockedClientsHeld(boolean held) {
+        engine.blockedClients().setHeld(held);
+    }
+
     /** Runs and propagates a command without any check, and returns its RESP2 reply. */
     public byte[] execute(int database, Args args) {
         return engine.inProcessCalls().executeUnchecked(database, args);

@@ -213,6 +213,11 @@ public final class RedisNode implements RedisInstance {
         parts.listeners.releaseMovedPorts();
     }
 
+    /** Returns the number of client connections that the node has closed without a request by their client. */
+    public long disconnectedClients() {
+        return parts.engine.connections().disconnectedClients();
+    }
+
     /** Becomes member {@code index} of a new cluster. Call this before {@link #start()}. */
     public void applyPlan(ClusterPlan plan, int index) {
         cluster().applyPlan(plan, index);

@@ -573,6 +573,11 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
         }
 
         @Override
+        public boolean isStaleClientSocket() {
+            return plane() == StreamPlane.CLIENT && (silenced || !in.isClear() || !out.isClear());
+        }
+
+        @Override
         public void resetByFault() {
             CloseCause cause = connection == null ? CloseCause.REFUSED : CloseCause.RESET;
             if (connection != null) {

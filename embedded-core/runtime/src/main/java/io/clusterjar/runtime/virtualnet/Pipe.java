@@ -75,6 +75,11 @@ public final class Pipe extends LinkWatcher {
         /** Called on the loop when a fault closes the connection. Data that has arrived must still reach the receiver. */
         void closeByFault();
 
+        /** Returns true for a client's socket that is half-open, or whose data awaits a retransmission. */
+        default boolean isStaleClientSocket() {
+            return false;
+        }
+
         /** Called on the loop when a fault has silently dropped the idle connection. */
         default void onDropped() {
             linkChanged();
@@ -537,6 +542,10 @@ public final class Pipe extends LinkWatcher {
             }
             excess -= Math.min(excess, last.lengthBytes);
         }
+    }
+
+    boolean isOfStaleClientSocket() {
+        return sink.isStaleClientSocket();
     }
 
     void reset() {

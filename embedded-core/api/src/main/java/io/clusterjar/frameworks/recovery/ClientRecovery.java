@@ -1,0 +1,152 @@
+package io.clusterjar.frameworks.recovery;
+
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
+import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.launch.Launcher;
+import io.clusterjar.internal.launch.ManagedNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Runs the cleanups of one deployment, and recovers its registered clients if anything can have broken their
+ * connections. Clients are not touched otherwise, and never during a test.
+ *
+ * <p>Registration is thread-safe. Cleanups must not overlap.
+ */
+public final class ClientRecovery {
+    /** The limit for one client. It exceeds the longest backoff that a recovery cannot end, Redisson's 10 seconds. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** The time in which an interrupted recovery can report what it was waiting for. */
+    private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final System.Logger LOG = LazyLogger.of(ClientRecovery.class);
+
+    private final Deployment deployment;
+    private final Duration timeout;
+    private final List<Registration> clients = new CopyOnWriteArrayList<>();
+    private volatile Counts afterLastCleanup;
+
+    /** A registered client. Closing it ends the registration. */
+    public final class Registration implements AutoCloseable {
+        private final String name;
+        private final RecoverableClient client;
+
+        private Registration(String name, RecoverableClient client) {
+            this.name = name;
+            this.client = client;
+        }
+
+        @Override
+        public void close() {
+            clients.remove(this);
+        }
+    }
+
+    /**
+     * Counters of what can break a connection.
+     *
+     * @param changes the faults, and the changes of processes, roles and slots
+     * @param disconnects the client connections that the running embedded nodes have closed
+     */
+    private record Counts(long changes, long disconnects) {}
+
+    public ClientRecovery(RedisDeployment handle) {
+        this(handle, TIMEOUT);
+    }
+
+    ClientRecovery(RedisDeployment handle, Duration timeout) {
+        this.deployment = Handles.deployment(handle);
+        this.timeout = timeout;
+        afterLastCleanup = counts();
+    }
+
+    /** Adds a client, which recovers after those that were added before it. Warnings use the name. */
+    public Registration register(String name, RecoverableClient client) {
+        Registration registration = new Registration(name, client);
+        clients.add(registration);
+        return registration;
+    }
+
+    /** Returns true if anything since the last cleanup can have broken a connection. */
+    public boolean isDisrupted() {
+        return !counts().equals(afterLastCleanup);
+    }
+
+    /** Runs a cleanup of the nodes, which must be repeatable, and then recovers the clients that need it. */
+    public void cleanUp(Runnable cleanup) {
+        Counts before = counts();
+        cleanup.run();
+        Counts after = counts();
+        boolean disrupted = !before.equals(afterLastCleanup) || after.disconnects() != before.disconnects();
+        if (disrupted) { // A client that only reads, such as a subscriber, would wait for ever.
+            deployment.launcher().runtime().network().resetStaleClientSockets();
+        }
+        for (Registration each : clients) {
+            warnOnFailure(each, () -> {
+                if (disrupted || each.client.needsRecovery()) {
+                    recoverWithinTimeout(each.client);
+                }
+                each.client.recordSubscriptions();
+            });
+        }
+        if (disrupted && !clients.isEmpty() && !deployment.usesRedisServer()) {
+            cleanup.run(); // A client that reconnects sends the commands that the last test left in its queue.
+            after = counts();
+        }
+        afterLastCleanup = after;
+    }
+
+    private Counts counts() {
+        Launcher launcher = deployment.launcher();
+        return deployment.query(() -> new Counts(
+                launcher.recorder().changeCount() + deployment.faultRegistry().disruptionCount(),
+                launcher.nodes().stream()
+                        .mapToLong(ManagedNode::disconnectedClients)
+                        .sum()));
+    }
+
+    private void warnOnFailure(Registration client, Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    deployment.name() + ": " + client.name + " has not recovered in the cleanup between tests, so the"
+                            + " next test can fail: " + cause.getMessage(),
+                    cause);
+        }
+    }
+
+    /** Uses another thread, because a library can block without a limit. */
+    private void recoverWithinTimeout(RecoverableClient client) {
+        Thread[] worker = new Thread[1];
+        CompletableFuture<Void> recovery = CompletableFuture.runAsync(client::recover, task -> {
+            worker[0] = new Thread(task, "clusterjar-client-recovery");
+            worker[0].setDaemon(true);
+            worker[0].start();
+        });
+        try {
+            worker[0].join(timeout.toMillis());
+            worker[0].interrupt();
+            worker[0].join(INTERRUPT_TIMEOUT.toMillis());
+        } catch (InterruptedException e) {
+            worker[0].interrupt();
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("The cleanup was interrupted", e);
+        }
+        if (!recovery.isDone()) {
+            RuntimeException blocked = new IllegalStateException("Timed out after " + Durations.format(timeout));
+            blocked.setStackTrace(worker[0].getStackTrace());
+            throw blocked;
+        }
+        recovery.join();
+    }
+}

@@ -1,0 +1,65 @@
+package io.clusterjar.frameworks.recovery;
+
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.DeploymentMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Recovers the topology and all connections of a {@code RedisClient} or {@code RedisClusterClient} of Lettuce. */
+public final class LettuceRecovery implements RecoverableClient {
+    private final Reflected client;
+    private final RedisDeployment deployment;
+
+    public LettuceRecovery(Object client, RedisDeployment deployment) {
+        this.client = new Reflected(client);
+        this.deployment = deployment;
+    }
+
+    @Override
+    public void recover() {
+        if (client.field("shutdown").as(AtomicBoolean.class).get()) {
+            return;
+        }
+        if (!client.isA("RedisClusterClient") || client.field("partitions").isNull()) {
+            reconnect();
+            return;
+        }
+        AtomicBoolean refreshing = client.field("topologyRefreshScheduler")
+                .field("clusterTopologyRefreshTask")
+                .as(AtomicBoolean.class);
+        boolean wasRefreshing = refreshing.get();
+        client.call("refreshPartitions"); // Also closes the connections to nodes that the cleanup has removed.
+        reconnect();
+        if (wasRefreshing) { // It can install the topology of the last test.
+            Polling.until("an earlier topology refresh has ended", () -> !refreshing.get());
+            client.call("refreshPartitions");
+        }
+    }
+
+    /** Reloads the nodes of a master/replica connection, which Lettuce does five seconds after a Sentinel event. */
+    public void refreshFromSentinels(Object connection) {
+        Reflected provider =
+                new Reflected(connection).call("getChannelWriter").field("masterReplicaConnectionProvider");
+        Reflected uri = provider.field("initialRedisUri");
+        Reflected sentinels = client.create(
+                "io.lettuce.core.masterreplica.SentinelTopologyProvider", uri.call("getSentinelMasterId"), client, uri);
+        provider.call("setKnownNodes", sentinels.call("getNodes"));
+    }
+
+    private void reconnect() {
+        Set<Integer> formerMasters =
+                DeploymentMode.of(deployment) == DeploymentMode.SENTINEL ? NodePorts.ofReplicas(deployment) : Set.of();
+        List<LettuceConnection> pending = new ArrayList<>();
+        for (Reflected resource : client.field("closeableResources").elements()) {
+            if (resource.isA("RedisChannelHandler")) {
+                pending.add(new LettuceConnection(resource, formerMasters));
+            }
+        }
+        Polling.until("all connections of Lettuce are open", () -> {
+            pending.removeIf(LettuceConnection::advance);
+            return pending.isEmpty();
+        });
+    }
+}

@@ -1,0 +1,20 @@
+package io.clusterjar.frameworks.recovery;
+
+/** A client that outlives a test. {@link ClientRecovery} calls one method at a time, on varying threads. */
+public interface RecoverableClient {
+    /**
+     * Returns when the next command will succeed and the subscriptions are active. The deployment is healthy. The
+     * thread is interrupted if this takes too long.
+     *
+     * @throws RuntimeException if the client is not usable; the message becomes part of a warning
+     */
+    void recover();
+
+    /** Returns true if the client needs to recover although the deployment had no fault. Must not block. */
+    default boolean needsRecovery() {
+        return false;
+    }
+
+    /** Records the subscriptions with which a test begins. Must not block. */
+    default void recordSubscriptions() {}
+}

@@ -1,0 +1,154 @@
+package io.clusterjar.frameworks.recovery;
+
+import io.clusterjar.RedisDeployment;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+/**
+ * Recovers a Redisson client, version 3.21 or later. It runs the topology scan early, and waits until Redisson has
+ * reconnected and subscribed again.
+ */
+public final class RedissonRecovery implements RecoverableClient {
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The first scan may have begun before the cleanup, and the second may change masters but not yet replicas. */
+    private static final int MIN_SCANS = 3;
+
+    /** Redisson retries a subscription every second, and keeps no record of it meanwhile. */
+    private static final Duration RESUBSCRIBE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Reflected client;
+    private final RedisDeployment deployment;
+    private Set<String> recordedChannels = Set.of();
+
+    public RedissonRecovery(Object client, RedisDeployment deployment) {
+        this.client = new Reflected(client);
+        this.deployment = deployment;
+    }
+
+    @Override
+    public void recordSubscriptions() {
+        recordedChannels = channels();
+    }
+
+    @Override
+    public void recover() {
+        if (client.call("isShuttingDown").isTrue() || shards().isEmpty()) {
+            return;
+        }
+        if (manager().hasField("monitorFuture")) {
+            Set<Integer> replicas = NodePorts.ofReplicas(deployment);
+            for (int scans = 0; scans < MIN_SCANS || hasMasterAt(replicas); scans++) {
+                scan();
+            }
+        }
+        // A channel that stays away has been unsubscribed by the last test.
+        Polling.atMost(RESUBSCRIBE_TIMEOUT, "Redisson has subscribed again", () -> channels()
+                .containsAll(recordedChannels));
+        Polling.until("all connections of Redisson are open", this::pingAll);
+    }
+
+    private Reflected manager() {
+        return client.field("connectionManager");
+    }
+
+    /** Reads the fields, because {@code getEntrySet()} would connect a lazy client. */
+    private List<Reflected> shards() {
+        Reflected manager = manager();
+        if (manager.isA("ClusterConnectionManager")) {
+            return manager.field("client2entry").elements();
+        }
+        Reflected only = manager.field("masterSlaveEntry");
+        return only.isNull() ? List.of() : List.of(only);
+    }
+
+    private boolean hasMasterAt(Set<Integer> ports) {
+        return shards().stream()
+                .map(shard -> shard.call("getClient").call("getAddr").as(InetSocketAddress.class))
+                .anyMatch(address -> ports.contains(address.getPort()));
+    }
+
+    /** Starts the scheduled scan unless it is running, and waits until it has scheduled the next. */
+    private void scan() {
+        Reflected scheduled = manager().field("monitorFuture");
+        if (scheduled.value() instanceof Future<?> future) { // Older versions use an executor instead of a timer.
+            Reflected task = scheduled.field("task");
+            if (future.cancel(false)) {
+                task.as(Runnable.class).run();
+            }
+        } else if (scheduled.call("cancel").isTrue()) {
+            scheduled.call("task").call("run", scheduled);
+        }
+        Polling.until(
+                "Redisson has found the masters",
+                () -> !manager().field("monitorFuture").equals(scheduled));
+    }
+
+    /** Returns true if every connection answers. Closes the channel of one that does not, so that it reconnects. */
+    private boolean pingAll() {
+        List<Reflected> connections = connections();
+        if (!connections.stream()
+                .allMatch(connection -> connection.call("isActive").isTrue())) {
+            return false;
+        }
+        Map<Reflected, Future<?>> pings = new LinkedHashMap<>();
+        Reflected ping = client.constant("org.redisson.client.protocol.RedisCommands", "PING");
+        for (Reflected connection : connections) {
+            Reflected command = connection.call("getCurrentCommand");
+            if (command.isNull() || !command.call("isBlockingCommand").isTrue()) {
+                pings.put(
+                        connection.call("getChannel"),
+                        connection.call("async", ping, new Object[0]).as(Future.class));
+            }
+        }
+        Polling.atMost(PING_TIMEOUT, "Redisson's connections answer", () -> pings.entrySet().stream()
+                .allMatch(it ->
+                        it.getValue().isDone() || !it.getKey().call("isActive").isTrue()));
+        pings.entrySet()
+                .removeIf(it ->
+                        it.getValue().isDone() && it.getKey().call("isActive").isTrue());
+        pings.keySet().forEach(channel -> channel.call("close"));
+        return pings.isEmpty();
+    }
+
+    private List<Reflected> connections() {
+        Set<Reflected> nodes = new LinkedHashSet<>();
+        for (Reflected shard : shards()) {
+            nodes.add(shard.field("masterEntry"));
+            shard.call("getAllEntries").elements().stream()
+                    .filter(node -> !node.call("isFreezed").isTrue())
+                    .forEach(nodes::add);
+        }
+        return nodes.stream()
+                .flatMap(node -> node.hasField("allConnections")
+                        ? Stream.of(node.field("allConnections"), node.field("allSubscribeConnections"))
+                        : Stream.of(node.field("connectionsHolder"), node.field("pubSubConnectionsHolder"))
+                                .map(holder -> holder.field("allConnections")))
+                .flatMap(all -> all.elements().stream())
+                .filter(connection -> !connection.call("isClosed").isTrue())
+                .toList();
+    }
+
+    /** Returns the channels and patterns that have a connection. */
+    private Set<String> channels() {
+        Set<String> names = new HashSet<>();
+        Map<?, ?> subscriptions = manager()
+                .field("subscribeService")
+                .field("name2PubSubConnection")
+                .as(Map.class);
+        subscriptions.forEach((key, entry) -> {
+            if (!new Reflected(entry).field("conn").call("isClosed").isTrue()) {
+                names.add(String.valueOf(new Reflected(key).field("channelName").value()));
+            }
+        });
+        return names;
+    }
+}

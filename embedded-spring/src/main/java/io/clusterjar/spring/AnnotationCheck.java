@@ -1,0 +1,108 @@
+package io.clusterjar.spring;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.test.context.TestExecutionListeners;
+import org.springframework.test.context.cache.DefaultCacheAwareContextLoaderDelegate;
+import org.springframework.test.context.support.DefaultBootstrapContext;
+import org.springframework.test.context.support.DefaultTestContextBootstrapper;
+import org.springframework.util.ReflectionUtils;
+
+/** Fails a test class in which one of our annotations would have no effect. */
+final class AnnotationCheck {
+    /** The attributes that name configuration classes, by annotation. */
+    private static final Map<String, String> REFERENCES = Map.of(
+            "org.springframework.context.annotation.Import", "value",
+            "org.springframework.test.context.ContextConfiguration", "classes",
+            "org.springframework.boot.test.context.SpringBootTest", "classes");
+
+    private AnnotationCheck() {}
+
+    /** Throws if {@code @TestExecutionListeners} removes a listener that an annotation needs. */
+    static void requireListeners(Class<?> testClass) {
+        if (TestAnnotations.find(testClass, TestExecutionListeners.class) == null) {
+            return;
+        }
+        String feature = featureNeedingListeners(testClass);
+        if (feature != null && !hasDefaultListeners(testClass)) {
+            throw new IllegalStateException(feature + " would have no effect in " + testClass.getName()
+                    + ", because @TestExecutionListeners replaces the default listeners. Set mergeMode ="
+                    + " MERGE_WITH_DEFAULTS there, or add @TestExecutionListeners(inheritListeners = false, mergeMode ="
+                    + " MERGE_WITH_DEFAULTS) if the list is inherited");
+        }
+    }
+
+    /** Throws if {@link EmbeddedRedisChaos} is on a configuration class or a life cycle method. */
+    static void requireChaosOnTests(Class<?> testClass) {
+        Stream.<AnnotatedElement>concat(
+                        withConfigurations(testClass).stream().skip(1),
+                        Arrays.stream(ReflectionUtils.getAllDeclaredMethods(testClass))
+                                .filter(AnnotationCheck::isLifeCycle))
+                .filter(element -> AnnotatedElementUtils.hasAnnotation(element, EmbeddedRedisChaos.class))
+                .findFirst()
+                .ifPresent(element -> {
+                    throw new IllegalStateException("@EmbeddedRedisChaos has no effect on " + element
+                            + "; move it to a test method or the test class");
+                });
+    }
+
+    /** Compares names, to cover JUnit 4, Jupiter and TestNG. */
+    private static boolean isLifeCycle(Method method) {
+        return Arrays.stream(method.getAnnotations())
+                .anyMatch(it -> it.annotationType().getSimpleName().matches("(Before|After)(Each|All|Class|Method)?"));
+    }
+
+    private static @Nullable String featureNeedingListeners(Class<?> testClass) {
+        if (TestAnnotations.find(testClass, EmbeddedRedisChaos.class) != null
+                || Arrays.stream(ReflectionUtils.getAllDeclaredMethods(testClass))
+                        .anyMatch(method -> AnnotatedElementUtils.hasAnnotation(method, EmbeddedRedisChaos.class))) {
+            return "@EmbeddedRedisChaos";
+        }
+        for (Class<?> type : withConfigurations(testClass)) {
+            if (!DeploymentAnnotation.findAll(type, TestAnnotations::find).isEmpty()) {
+                CleanupSettings settings = CleanupSettings.of(type);
+                if (settings.mode() != BetweenTests.KEEP) {
+                    return "betweenTests = " + settings.mode();
+                }
+                return settings.failsOnFaultsLeft() ? "failOnFaultsLeft" : null;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the test class, and then the configuration classes that it names or contains. */
+    private static Set<Class<?>> withConfigurations(Class<?> testClass) {
+        Set<Class<?>> found = new LinkedHashSet<>();
+        addWithReferences(testClass, found);
+        Arrays.stream(testClass.getDeclaredClasses())
+                .filter(nested -> AnnotatedElementUtils.hasAnnotation(nested, Configuration.class))
+                .forEach(nested -> addWithReferences(nested, found));
+        return found;
+    }
+
+    private static void addWithReferences(Class<?> type, Set<Class<?>> found) {
+        if (found.add(type)) {
+            MergedAnnotations annotations = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY);
+            REFERENCES.forEach((name, attribute) -> annotations.stream(name)
+                    .flatMap(annotation -> Arrays.stream(annotation.getClassArray(attribute)))
+                    .forEach(named -> addWithReferences(named, found)));
+        }
+    }
+
+    private static boolean hasDefaultListeners(Class<?> testClass) {
+        DefaultTestContextBootstrapper bootstrapper = new DefaultTestContextBootstrapper();
+        bootstrapper.setBootstrapContext(
+                new DefaultBootstrapContext(testClass, new DefaultCacheAwareContextLoaderDelegate()));
+        return bootstrapper.getTestExecutionListeners().stream().anyMatch(BetweenTestsListener.class::isInstance);
+    }
+}

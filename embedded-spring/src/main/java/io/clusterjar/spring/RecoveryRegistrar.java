@@ -1,0 +1,120 @@
+package io.clusterjar.spring;
+
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.recovery.ClientRecovery;
+import io.clusterjar.frameworks.recovery.RecoverableClient;
+import io.clusterjar.frameworks.recovery.RedissonRecovery;
+import io.clusterjar.frameworks.recovery.Reflected;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.listener.RedisMessageListenerContainer;
+import org.springframework.data.redis.stream.StreamMessageListenerContainer;
+import org.springframework.data.redis.stream.Subscription;
+
+/**
+ * Registers the singleton clients and listeners of a context for recovery between tests. Spring creates a
+ * connection factory before its listeners, so it also recovers before them. Thread-safe.
+ */
+final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, PriorityOrdered {
+    private static final boolean HAS_SPRING_DATA = OptionalTypes.has(ClientPostProcessor.FACTORY_TYPE);
+
+    private final ConfigurableApplicationContext context;
+    private final ClientRecovery recovery;
+    private final RedisDeployment deployment;
+    private final Map<Object, ClientRecovery.Registration> registrations =
+            Collections.synchronizedMap(new IdentityHashMap<>());
+
+    RecoveryRegistrar(ConfigurableApplicationContext context, ClientRecovery recovery, RedisDeployment deployment) {
+        this.context = context;
+        this.recovery = recovery;
+        this.deployment = deployment;
+    }
+
+    /** After Mockito has replaced a bean with its spy, and before AOP hides it behind a proxy. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        if (!beans.containsBeanDefinition(name)
+                || !beans.getMergedBeanDefinition(name).isPrototype()) {
+            register(bean, name);
+        }
+        return bean;
+    }
+
+    private void register(Object object, String name) {
+        if (registrations.containsKey(object)) {
+            return;
+        }
+        Object used = HAS_SPRING_DATA ? SpringData.clientUsedBy(object) : null;
+        if (used != null) {
+            register(used, name); // It need not be a bean.
+        }
+        RecoverableClient client = recoveryOf(object);
+        if (client != null) {
+            registrations.put(object, recovery.register("the bean '" + name + "'", client));
+        }
+    }
+
+    private @Nullable RecoverableClient recoveryOf(Object object) {
+        if (object.getClass().getName().equals(ClientPostProcessor.REDISSON)) {
+            return ClientPostProcessor.addressesOfRedisson(object).stream().anyMatch(it -> it.belongsTo(deployment))
+                    ? new RedissonRecovery(object, deployment)
+                    : null;
+        }
+        return HAS_SPRING_DATA ? SpringData.recoveryOf(object, deployment, context) : null;
+    }
+
+    @Override
+    public boolean requiresDestruction(Object bean) {
+        return registrations.containsKey(bean);
+    }
+
+    @Override
+    public void postProcessBeforeDestruction(Object bean, String name) {
+        ClientRecovery.Registration registration = registrations.remove(bean);
+        if (registration != null) {
+            registration.close();
+        }
+    }
+
+    /** A separate class, because Spring Data is optional. It reads fields, because a mock would record a call. */
+    private static final class SpringData {
+        static @Nullable Object clientUsedBy(Object object) {
+            if (Templates.typeOf(object) != null || object instanceof RedisMessageListenerContainer) {
+                return new Reflected(object).field("connectionFactory").value();
+            }
+            return object.getClass().getName().equals(ClientPostProcessor.REDISSON_FACTORY)
+                    ? new Reflected(object).field("redisson").value()
+                    : null;
+        }
+
+        static @Nullable RecoverableClient recoveryOf(
+                Object object, RedisDeployment deployment, ConfigurableApplicationContext context) {
+            if (object instanceof RedisConnectionFactory) {
+                // A factory with another address may reach the deployment through a proxy.
+                return ConnectionFactoryConfig.of(object) != null
+                        ? new ConnectionFactoryRecovery(object, deployment)
+                        : null;
+            } else if (object instanceof RedisMessageListenerContainer container) {
+                return clientUsedBy(container) == null ? null : new MessageListenerRecovery(container);
+            } else if (object instanceof StreamMessageListenerContainer || object instanceof Subscription) {
+                StreamListenerRecovery listeners = new StreamListenerRecovery(object, deployment, context);
+                context.addApplicationListener(listeners);
+                return listeners;
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.clusterjar.anyboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.spring.BetweenTests;
+import io.clusterjar.spring.EmbeddedRedisStandalone;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.listener.ChannelTopic;
+import org.springframework.data.redis.listener.RedisMessageListenerContainer;
+import org.springframework.data.redis.stream.StreamMessageListenerContainer;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+
+/** The cases of a cleanup that {@link IsolationTest} does not combine. */
+class ContextCleanupTest {
+    @Import(Application.Redis.class)
+    static class News {
+        @Bean
+        RedisMessageListenerContainer news(RedisConnectionFactory factory) {
+            var container = new RedisMessageListenerContainer();
+            container.setConnectionFactory(factory);
+            container.addMessageListener((message, pattern) -> {}, new ChannelTopic("news"));
+            return container;
+        }
+    }
+
+    @SpringJUnitConfig(News.class)
+    @TestPropertySource(properties = "spring.data.redis.timeout=2s")
+    abstract static class NewsCase {}
+
+    @EmbeddedRedisStandalone
+    static class OutageWithoutCleanup extends NewsCase {
+        @Test
+        void test(@Autowired EmbeddedRedis redis) {
+            redis.node(0).crash();
+        }
+    }
+
+    @SpringJUnitConfig(Object.class)
+    static class Unrelated {
+        @Test
+        void test() {}
+    }
+
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET)
+    @DirtiesContext
+    static class Next extends NewsCase {
+        @BeforeAll
+        static void prepare(@Autowired StringRedisTemplate redis) {
+            redis.opsForValue().set("cart:42", "book");
+        }
+
+        @Test
+        void test(@Autowired EmbeddedRedis redis) {
+            assertThat(redis.node(0).execute("PUBLISH", "news", "sale")).isEqualTo(1L);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldCleanUpBeforeTheContextRestartsWhenTheEarlierClassHasNoCleanup() {
+        assertThat(Cases.failures(OutageWithoutCleanup.class, Unrelated.class, Next.class))
+                .isEmpty();
+    }
+
+    @Import(Application.Redis.class)
+    static class OwnGroup {
+        @Bean
+        StreamMessageListenerContainer<?, ?> orders(RedisConnectionFactory factory, EmbeddedRedis redis) {
+            redis.node(0).execute("XGROUP", "CREATE", "orders", "billing", "$", "MKSTREAM");
+            var container = SpringCombination.streamListener(factory, new LinkedBlockingQueue<>());
+            awaitBlockedClient(redis);
+            return container;
+        }
+    }
+
+    private static void awaitBlockedClient(EmbeddedRedis redis) {
+        redis.await().untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
+                .contains("blocked_clients:1"));
+    }
+
+    @SpringJUnitConfig(OwnGroup.class)
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY)
+    @DirtiesContext
+    static class LosesItsGroup {
+        @RepeatedTest(2)
+        void test() {}
+    }
+
+    @Test
+    void shouldWarnOnceWhenTheCleanupDeletesTheGroupOfAListener() {
+        try (CleanupWarnings warnings = new CleanupWarnings()) {
+            assertThat(Cases.failures(LosesItsGroup.class)).isEmpty();
+
+            assertThat(warnings.take())
+                    .singleElement()
+                    .asString()
+                    .contains("the bean 'orders'", "initialData", "NOGROUP");
+        }
+    }
+
+    @SpringJUnitConfig(Application.Redis.class)
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY, initialData = SpringCombination.GROUP)
+    @DirtiesContext
+    static class OwnReader {
+        static CompletableFuture<Object> read;
+
+        @BeforeAll
+        static void block(@Autowired EmbeddedRedis redis) {
+            read = CompletableFuture.supplyAsync(() -> {
+                try (Jedis jedis = new Jedis(redis.node(0).host(), redis.port(), 60_000)) {
+                    return jedis.sendCommand(
+                            Protocol.Command.XREADGROUP,
+                            "GROUP",
+                            "billing",
+                            "one",
+                            "BLOCK",
+                            "0",
+                            "STREAMS",
+                            "orders",
+                            ">");
+                }
+            });
+            awaitBlockedClient(redis);
+        }
+
+        @Test
+        void test(@Autowired EmbeddedRedis redis) {
+            redis.node(0).execute("XADD", "orders", "*", "item", "book");
+            assertThat(read.join()).isNotNull();
+        }
+    }
+
+    @Test
+    void shouldKeepAGroupReaderBlockedWhenTheInitialDataHasItsGroup() {
+        assertThat(Cases.failures(OwnReader.class)).isEmpty();
+    }
+}
