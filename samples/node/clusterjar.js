@@ -6,6 +6,7 @@ import {createInterface} from 'node:readline';
 /**
  * @typedef {object} Deployment
  * @property {string[]} addresses host:port of every node
+ * @property {Record<string, string>} endpointAddresses host:port of every stable endpoint, by name
  * @property {(method: string, path: string, body?: object) => Promise<any>} call sends a request to the control
  *   API; encode the keys and names in its path with encodeURIComponent
  * @property {() => Promise<void>} stop stops the process
@@ -25,10 +26,11 @@ export async function up(jar, ...options) {
   const closed = once(child, 'close');
   const [line] = await Promise.race([once(createInterface(child.stdout), 'line'), closed.then(() => [])]);
   if (line === undefined) throw new Error(`clusterjar did not start: ${log}`);
-  const {url, token, addresses} = JSON.parse(line);
+  const {url, token, addresses, endpointAddresses} = JSON.parse(line);
 
   return {
     addresses,
+    endpointAddresses,
     async call(method, path, body) {
       const response = await fetch(new URL(path, url), {
         method,

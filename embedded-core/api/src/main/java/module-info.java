@@ -34,6 +34,8 @@ module io.clusterjar.core {
     exports io.clusterjar.internal.fault.spec to
             io.clusterjar.cli,
             io.clusterjar.control;
+    exports io.clusterjar.internal.managed to
+            io.clusterjar.control;
     exports io.clusterjar.internal.data to
             io.clusterjar.edge;
     exports io.clusterjar.internal.launch to

@@ -2,6 +2,7 @@ package io.clusterjar.samples;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
+import io.clusterjar.StableEndpoint;
 import io.clusterjar.cli.deployment.AddressListing;
 import io.clusterjar.cli.deployment.DeploymentLauncher;
 import io.clusterjar.cli.deployment.DeploymentOptions;
@@ -37,6 +38,9 @@ final class ServeCommand {
         StringBuilder text = new StringBuilder();
         for (ServerNode server : AddressListing.servers(deployment)) {
             text.append(server.address() + "  " + AddressListing.role(server) + "\n");
+        }
+        for (StableEndpoint endpoint : deployment.stableEndpoints()) {
+            text.append(endpoint.address() + "  " + endpoint.name() + "\n");
         }
         return text + "\nConnect with:  "
                 + AddressListing.redisCli(deployment, !deployment.password().isEmpty()) + "\nPress Ctrl-C to stop.\n";

@@ -5,6 +5,7 @@ import static io.clusterjar.frameworks.DeploymentMode.SENTINEL;
 import static io.clusterjar.frameworks.DeploymentMode.STANDALONE;
 import static io.clusterjar.frameworks.OptionType.DURATION;
 import static io.clusterjar.frameworks.OptionType.ENGINE;
+import static io.clusterjar.frameworks.OptionType.FAILOVER;
 import static io.clusterjar.frameworks.OptionType.FILES;
 import static io.clusterjar.frameworks.OptionType.FLAG;
 import static io.clusterjar.frameworks.OptionType.INT;
@@ -63,6 +64,12 @@ record DeploymentOption<T>(
             common("ports", INTS, DeploymentOption::setPorts),
             common("directory", PATH, DeploymentBuilder::directory),
             common("seed", LONG, DeploymentBuilder::seed),
+            cluster("stableEndpoints", DURATION, EmbeddedClusterBuilder::stableEndpoints),
+            standalone("stableEndpoints", DURATION, EmbeddedRedisBuilder::stableEndpoints),
+            standalone(
+                    "managedFailover",
+                    FAILOVER,
+                    (builder, value) -> builder.managedFailover(value.detectionTime(), value.oldConnections())),
             cluster("nodeTimeout", DURATION, EmbeddedClusterBuilder::nodeTimeout),
             sentinel("nodeTimeout", DURATION, EmbeddedSentinelBuilder::downAfter),
             sentinel("downAfter", DURATION, EmbeddedSentinelBuilder::downAfter));

@@ -23,6 +23,7 @@ public interface OptionType<T> {
             (label, raw) -> raw instanceof String text ? Long.valueOf(number(label, text, Long.SIZE)) : (Long) raw;
     OptionType<String> TEXT = as(String.class);
     OptionType<Path> PATH = as(Path.class);
+    OptionType<FailoverArguments> FAILOVER = as(FailoverArguments.class);
     OptionType<Boolean> FLAG =
             (label, raw) -> (raw instanceof String text ? truth(label, text) : (Boolean) raw) ? true : null;
     OptionType<List<Integer>> INTS =

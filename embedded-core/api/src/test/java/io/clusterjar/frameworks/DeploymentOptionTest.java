@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.OldConnections;
 import io.clusterjar.RedisModule;
 import io.clusterjar.ServerVersion;
 import java.io.IOException;
@@ -35,16 +36,16 @@ class DeploymentOptionTest {
             // The modules depend on this artifact, so their option has a test of its own.
             if ((option.mode() == null || option.mode() == mode) && option.type() != OptionType.MODULES) {
                 Example example = example(option.name(), mode);
-                DeploymentBuilder<?> expected = mode.newBuilder();
+                DeploymentDescription base = DeploymentDescription.of(mode).with("replicas", "replicas", 1);
+                DeploymentBuilder<?> expected = base.builder();
                 example.call().accept(expected);
 
-                assertThat(DeploymentDescription.of(mode)
-                                .with(option.name(), "label", example.value())
+                assertThat(base.with(option.name(), "label", example.value())
                                 .builder()
                                 .spec())
                         .as(option.name())
                         .isEqualTo(expected.spec())
-                        .isNotEqualTo(mode.newBuilder().spec());
+                        .isNotEqualTo(base.builder().spec());
             }
         }
     }
@@ -117,9 +118,16 @@ class DeploymentOptionTest {
             case "CLUSTER masters" -> new Example(4, b -> ((EmbeddedClusterBuilder) b).masters(4));
             case "CLUSTER replicas" -> new Example(2, b -> ((EmbeddedClusterBuilder) b).replicas(2));
             case "CLUSTER nodeTimeout" -> new Example("30d", b -> ((EmbeddedClusterBuilder) b).nodeTimeout(month));
-            case "CLUSTER ports" -> new Example(new int[] {7003, 7001, 7002}, b -> b.ports(7003, 7001, 7002));
+            case "CLUSTER ports" -> new Example(new int[] {6, 5, 4, 3, 2, 1}, b -> b.ports(6, 5, 4, 3, 2, 1));
             case "STANDALONE masters" -> new Example(4, b -> ((EmbeddedRedisBuilder) b).masters(4));
             case "STANDALONE replicas" -> new Example(2, b -> ((EmbeddedRedisBuilder) b).replicas(2));
+            case "CLUSTER stableEndpoints" ->
+                new Example(month, b -> ((EmbeddedClusterBuilder) b).stableEndpoints(month));
+            case "STANDALONE stableEndpoints" ->
+                new Example(month, b -> ((EmbeddedRedisBuilder) b).stableEndpoints(month));
+            case "STANDALONE managedFailover" ->
+                new Example(new FailoverArguments(month, OldConnections.CLOSE_ON_WRITE), b -> ((EmbeddedRedisBuilder) b)
+                        .managedFailover(month, OldConnections.CLOSE_ON_WRITE));
             case "SENTINEL masters" -> sentinel(List.of("a", "b"), b -> b.masters("a", "b"));
             case "SENTINEL replicas" -> sentinel(2, b -> b.replicas(2));
             case "SENTINEL sentinels" -> sentinel(5, b -> b.sentinels(5));

@@ -112,6 +112,13 @@ class ReleasedCommandLineTest {
             addRun(0, "inject loss node-1 probability=0.1 --json");
             addRun(0, "stop node-2 --json");
         }
+        for (String topology : List.of("--standalone", "--masters 1")) {
+            try (Invocation up = run("up --port 0 --stable-endpoints 1s --json " + topology)) {
+                addValue("up $", up.awaitJson());
+                addRun(0, "status --json");
+                addRun(0, "client shop --json");
+            }
+        }
         addRun(0, "simulate --standalone --seeds 1 --duration 1s --faults none --json");
         addRun(
                 1,

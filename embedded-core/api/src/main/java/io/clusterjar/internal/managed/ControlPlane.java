@@ -24,6 +24,7 @@ public final class ControlPlane implements DeploymentListener, Resettable {
     private static final Set<String> PROCESS_EVENTS = Set.of("started", "stopped", "crashed", "failed", "paused");
 
     private final Launcher launcher;
+    private final ManagedOptions options;
     private final HealthCheck health;
     private final List<EndpointRecord> endpoints = new ArrayList<>();
     /** Null in a cluster. */
@@ -34,6 +35,7 @@ public final class ControlPlane implements DeploymentListener, Resettable {
 
     private ControlPlane(Launcher launcher, ManagedOptions options, boolean cluster) {
         this.launcher = launcher;
+        this.options = options;
         this.health = new HealthCheck(launcher.runtime());
         this.group = cluster ? null : new ReplicationGroup(launcher, health);
         Duration detectionTime = options.detectionTime();
@@ -68,6 +70,11 @@ public final class ControlPlane implements DeploymentListener, Resettable {
     /** Returns the master at the start or after the last reset. Thread-safe. */
     public ManagedNode initialMaster() {
         return initialMaster;
+    }
+
+    /** Returns the builder's options. Thread-safe. */
+    public ManagedOptions options() {
+        return options;
     }
 
     public boolean managesFailover() {

@@ -9,6 +9,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
 import io.clusterjar.ServerNode;
 import io.clusterjar.SlotRange;
+import io.clusterjar.StableEndpoint;
 import io.clusterjar.frameworks.DeploymentMode;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class AddressListing {
     }
 
     /**
-     * Returns a {@code redis-cli} command for the proxy, the first sentinel or the first node.
+     * Returns a {@code redis-cli} command for the proxy, the first stable endpoint, the first sentinel or the first node.
      *
      * @param login whether the command asks for the password
      */
@@ -65,7 +66,11 @@ public final class AddressListing {
                         .filter(SentinelNode.class::isInstance)
                         .findFirst()
                         .orElse(servers.get(0));
-        return redisCli(deployment, target, login);
+        List<StableEndpoint> endpoints = deployment.stableEndpoints();
+        int port = target instanceof ClusterNode && !endpoints.isEmpty()
+                ? endpoints.get(0).port()
+                : target.port();
+        return redisCli(deployment, target, port, login);
     }
 
     /**
@@ -76,6 +81,10 @@ public final class AddressListing {
     public static String redisCli(RedisDeployment deployment, ServerNode target, boolean login) {
         requireNonNull(deployment, "deployment");
         requireNonNull(target, "target");
+        return redisCli(deployment, target, target.port(), login);
+    }
+
+    private static String redisCli(RedisDeployment deployment, ServerNode target, int port, boolean login) {
         StringBuilder command = new StringBuilder("redis-cli");
         if (deployment.usesTls()) {
             command.append(" --tls --cacert ").append(deployment.tls().caCertificate());
@@ -83,7 +92,7 @@ public final class AddressListing {
         if (DeploymentMode.of(deployment) == DeploymentMode.CLUSTER && !(target instanceof ProxyNode)) {
             command.append(" -c");
         }
-        command.append(" -p ").append(target.port());
+        command.append(" -p ").append(port);
         if (login && target instanceof ClusterNode && !deployment.username().isEmpty()) {
             // The deployment's own user may be a generated one, with a random password.
             command.append(" --user NAME");

@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
  */
 @SuppressWarnings("UnusedVariable") // description() reads the fields through picocli.
 public abstract class CommonOptions {
-    /** The fields that select the topology, or that the command reads itself. */
+    /** The fields that select the topology, that the command reads itself, or that are part of another option. */
     private static final Set<String> UNBOUND =
-            Set.of("standalone", "sentinel", "twemproxy", "predixy", "restartSeconds");
+            Set.of("standalone", "sentinel", "twemproxy", "predixy", "restartSeconds", "oldConnections");
 
     @Spec
     private @Nullable CommandSpec spec;

@@ -2,10 +2,14 @@ package io.clusterjar.cli.deployment;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterjar.OldConnections;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.cli.support.DurationConverter;
 import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.FailoverArguments;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +109,34 @@ public final class DeploymentOptions extends CommonOptions {
             description = "Restart a node that has been down for this long (default: never).")
     private @Nullable Integer restartSeconds;
 
+    @Option(
+            names = "--stable-endpoints",
+            paramLabel = "LAG",
+            converter = DurationConverter.class,
+            order = 34,
+            description = "Open a managed service's endpoints on free ports: primary and reader, or a cluster's"
+                    + " configuration endpoint. They follow the nodes after LAG, such as 5s.")
+    private @Nullable Duration stableEndpoints;
+
+    @Option(
+            names = "--managed-failover",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            order = 35,
+            description = "With --standalone and --replicas: replace a master that is unavailable for this long."
+                    + " Also opens the endpoints, by default without lag.")
+    private @Nullable Duration managedFailover;
+
+    @Option(
+            names = "--old-connections",
+            paramLabel = "MODE",
+            converter = OldConnectionsNames.class,
+            completionCandidates = OldConnectionsNames.class,
+            order = 36,
+            description = "What a managed failover does with connections to the old master:"
+                    + " ${COMPLETION-CANDIDATES} (default: keep).")
+    private OldConnections oldConnections = OldConnections.KEEP;
+
     /** Creates the options of a cluster with three masters and one replica each. */
     public DeploymentOptions() {}
 
@@ -136,6 +168,8 @@ public final class DeploymentOptions extends CommonOptions {
         return switch (name) {
             case "port" -> portOr(DEFAULT_PORT);
             case "sentinelPort" -> sentinelPortOr(DEFAULT_SENTINEL_PORT);
+            case "managedFailover" ->
+                managedFailover == null ? null : new FailoverArguments(managedFailover, oldConnections);
             default -> super.valueOf(name, option);
         };
     }
@@ -167,6 +201,12 @@ public final class DeploymentOptions extends CommonOptions {
         reject(
                 twemproxy != null && (standalone || isGiven("--masters") || sentinel != null || predixy != null),
                 "--twemproxy takes the masters from its file; remove --masters, --standalone, --sentinel and --predixy");
+        reject(
+                managedFailover == null && isGiven("--old-connections"),
+                "--old-connections requires --managed-failover");
+        reject(
+                managedFailover != null && mode() == DeploymentMode.STANDALONE && getReplicas() == 0,
+                "--managed-failover needs a replica to promote; add --replicas 1");
         reject(tls && (twemproxy != null || predixy != null), "--tls cannot be combined with --twemproxy or --predixy");
     }
 

@@ -8,6 +8,7 @@ import io.clusterjar.cli.support.Text;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -81,9 +82,13 @@ final class ClientCommands {
                 return super.summary(response);
             }
             List<String> sentinels = Json.strings(response.path("sentinelAddresses"));
+            String endpoints = response.path("endpointAddresses").properties().stream()
+                    .map(endpoint -> "; " + endpoint.getKey() + ": "
+                            + endpoint.getValue().asText())
+                    .collect(Collectors.joining());
             return super.summary(response) + "; addresses: "
                     + String.join(",", Json.strings(response.path("addresses")))
-                    + (sentinels.isEmpty() ? "" : "; sentinels: " + String.join(",", sentinels));
+                    + (sentinels.isEmpty() ? "" : "; sentinels: " + String.join(",", sentinels)) + endpoints;
         }
     }
 

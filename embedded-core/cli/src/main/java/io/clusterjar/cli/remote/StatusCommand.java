@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/** The {@code status} command: a table of the nodes, followed by the active faults. */
+/** The {@code status} command: a table of the nodes, followed by the stable endpoints and the active faults. */
 @Command(
         name = "status",
         description = {"Show the nodes with their roles, slots and keys, and the active faults."},
@@ -48,10 +48,25 @@ final class StatusCommand extends JsonCommand {
         if (cluster) {
             splitBrains(topology.path("nodes")).forEach(line -> out.println(Text.line(line)));
         }
+        if (!topology.path("stableEndpoints").isEmpty()) {
+            out.println();
+            printEndpoints(topology.path("stableEndpoints"), out);
+        }
         if (!topology.path("faults").isEmpty()) {
             out.println();
             FaultCommands.printFaults(topology.path("faults"), out);
         }
+    }
+
+    private static void printEndpoints(JsonNode endpoints, PrintStream out) {
+        Table table = new Table().row("ENDPOINT", "ADDRESS", "NODES");
+        for (JsonNode endpoint : endpoints) {
+            table.row(
+                    endpoint.path("name").asText(),
+                    endpoint.path("address").asText(),
+                    String.join(",", Json.strings(endpoint.path("nodes"))));
+        }
+        table.print(out);
     }
 
     /** Returns a line for each pair of masters that claim the same slots. */

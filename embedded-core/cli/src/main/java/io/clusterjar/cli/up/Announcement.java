@@ -30,6 +30,9 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
         for (ServerNode node : AddressListing.servers(deployment)) {
             servers.row(node.name(), node.address(), node instanceof ProxyNode ? "proxy" : AddressListing.role(node));
         }
+        deployment
+                .stableEndpoints()
+                .forEach(endpoint -> servers.row(endpoint.name(), endpoint.address(), "stable endpoint"));
         servers.print(out);
         out.println();
         Table hints = connectionHints()
@@ -83,6 +86,8 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
                         .filter(ProxyNode.class::isInstance)
                         .map(ServerNode::address)
                         .toList()));
+        ObjectNode endpoints = json.putObject("endpointAddresses");
+        deployment.stableEndpoints().forEach(endpoint -> endpoints.put(endpoint.name(), endpoint.address()));
         if (deployment.usesTls()) {
             json.put("caCertificate", deployment.tls().caCertificate().toString());
         }

@@ -38,8 +38,8 @@ class NodeTestsIT {
     }
 
     @Test
-    void shouldLoseAWriteWhenTheNodeSampleSplitsTheCluster() throws Exception {
-        assertThat(npmTest(Repository.ROOT.resolve("samples/node"), Map.of())).contains("pass 1", "fail 0");
+    void shouldReproduceItsIncidentsWhenTheNodeSampleRuns() throws Exception {
+        assertThat(npmTest(Repository.ROOT.resolve("samples/node"), Map.of())).contains("pass 3", "fail 0");
     }
 
     private String npmTest(Path project, Map<String, String> environment) throws Exception {

@@ -36,7 +36,7 @@ class EveryFlagTest {
     private void assertBound(Supplier<CommonOptions> options) {
         for (OptionSpec option : new CommandLine(options.get()).getCommandSpec().options()) {
             String flag = option.longestName();
-            List<String> args = new ArrayList<>(flag.matches("--sentinel.+") ? List.of("--sentinel") : List.of());
+            List<String> args = new ArrayList<>(prerequisitesOf(flag));
             DeploymentDescription without = parse(options.get(), args);
             args.add(option.typeInfo().isBoolean() ? flag : flag + "=" + valueOf(option));
 
@@ -44,10 +44,20 @@ class EveryFlagTest {
         }
     }
 
+    private static List<String> prerequisitesOf(String flag) {
+        return switch (flag) {
+            case "--sentinels", "--sentinel-port" -> List.of("--sentinel");
+            case "--managed-failover" -> List.of("--standalone", "--replicas=1");
+            case "--old-connections" -> List.of("--standalone", "--replicas=1", "--managed-failover=1s");
+            default -> List.of();
+        };
+    }
+
     private String valueOf(OptionSpec option) {
         Class<?> type = option.auxiliaryTypes()[0];
         return switch (option.longestName()) {
             case "--config" -> "hz=20";
+            case "--old-connections" -> "close-on-write";
             case "--modules" -> "json";
             case "--server-version" -> "valkey-9.1";
             default -> type == Path.class ? file.toString() : type == Duration.class ? "30d" : "5";

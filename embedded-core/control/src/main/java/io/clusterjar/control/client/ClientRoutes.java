@@ -47,6 +47,9 @@ public final class ClientRoutes {
             @JsonPropertyDescription("The addresses of the sentinels in this view.")
             List<String> sentinelAddresses,
 
+            @JsonPropertyDescription("The address of every stable endpoint in this view, by name.")
+            Map<String, String> endpointAddresses,
+
             @JsonPropertyDescription("The address of every server in this view, by name.")
             Map<String, String> nodes) {}
 
@@ -182,12 +185,17 @@ public final class ClientRoutes {
     private static Client describe(Session session, ClientView view) {
         Map<String, String> nodes = new LinkedHashMap<>();
         session.deployment().servers().forEach(server -> nodes.put(server.name(), view.addressOf(server)));
+        Map<String, String> endpoints = new LinkedHashMap<>();
+        session.deployment()
+                .stableEndpoints()
+                .forEach(endpoint -> endpoints.put(endpoint.name(), endpoint.addressIn(view)));
         return new Client(
                 view.name(),
                 view.placedWith().map(ServerNode::name).orElse(null),
                 Writers.of(session).isWriting(view.name()),
                 view.addresses(),
                 session.topology().sentinels().stream().map(view::addressOf).toList(),
+                endpoints,
                 nodes);
     }
 

@@ -10,6 +10,8 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.control.session.Code;
 import io.clusterjar.control.session.TopologyStrategy;
 import io.clusterjar.internal.deployment.LoadedModules;
+import io.clusterjar.internal.managed.ControlPlane;
+import io.clusterjar.internal.managed.ManagedOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,23 +83,21 @@ record Shape(
             }
             config = read(deployment, () -> sample.execute("CONFIG", "GET", "*"), notes);
         }
+        ControlPlane control = Handles.deployment(deployment).controlPlane();
+        if (control != null) {
+            calls.add(Code.of(".stableEndpoints($)", control.options().lag()));
+        }
         long detectionMs =
                 switch (topology.kind()) {
                     case CLUSTER -> number(config, "cluster-node-timeout", DEFAULT_DETECTION_MS);
                     case SENTINEL -> addSentinels(topology, calls, notes);
-                    case STANDALONE -> DEFAULT_DETECTION_MS;
+                    case STANDALONE -> control == null ? DEFAULT_DETECTION_MS : addFailover(control.options(), calls);
                 };
         if (number(config, "min-replicas-to-write", 0) > 0) {
             detectionMs = Math.min(detectionMs, number(config, "min-replicas-max-lag", 0) * 1000);
         }
         Map<String, String> changed = changed(config, topology.hasSlots() ? DEFAULTS : DEFAULTS + "databases=16");
         changed.forEach((name, value) -> calls.add(Code.of(".config($, $)", name, value)));
-        if (topology.hasManagedFailover()) {
-            calls.add(Code.of(".managedFailover($)", Duration.ofMillis(DEFAULT_DETECTION_MS)));
-            notes.add("The managed failover has neither the detection time nor the OldConnections of the recording.");
-        } else if (!deployment.stableEndpoints().isEmpty()) {
-            calls.add(Code.of(".stableEndpoints($)", Duration.ZERO));
-        }
         if (nodes.stream().anyMatch(node -> node.isRunning() && node.keyCount() > 0)) {
             notes.add("The deployment had keys before the recording started. This test starts without them.");
         }
@@ -123,6 +123,16 @@ record Shape(
     boolean mayRefuseWrites() {
         return config.keySet().stream()
                 .anyMatch(name -> name.startsWith("min-replicas") || name.startsWith("maxmemory"));
+    }
+
+    /** Adds the managed failover if there is one, and returns its detection time. */
+    private static long addFailover(ManagedOptions options, List<Code> calls) {
+        Duration detectionTime = options.detectionTime();
+        if (detectionTime == null) {
+            return DEFAULT_DETECTION_MS;
+        }
+        calls.add(Code.of(".managedFailover($, $)", detectionTime, options.oldConnections()));
+        return detectionTime.toMillis();
     }
 
     /** Adds the sentinels' settings, and returns {@code down-after-milliseconds}. */

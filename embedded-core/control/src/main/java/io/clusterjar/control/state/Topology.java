@@ -1,6 +1,8 @@
 package io.clusterjar.control.state;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterjar.ClusterNode;
+import io.clusterjar.StableEndpoint;
 import io.clusterjar.control.session.TopologyStrategy;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +33,28 @@ record Topology(
         List<NodeInfo> nodes,
 
         @JsonPropertyDescription("The master names that the sentinels monitor.")
-        List<String> masterNames) {
+        List<String> masterNames,
+
+        @JsonPropertyDescription("The primary and the reader endpoint, or the configuration endpoint, if enabled.")
+        List<EndpointInfo> stableEndpoints) {
+
+    record EndpointInfo(
+            @JsonPropertyDescription("primary-endpoint, reader-endpoint or configuration-endpoint.")
+            String name,
+
+            @JsonPropertyDescription("The address, which never changes.")
+            String address,
+
+            @JsonPropertyDescription("The nodes that new connections reach now, in turn.")
+            List<String> nodes) {
+
+        static EndpointInfo of(StableEndpoint endpoint) {
+            return new EndpointInfo(
+                    endpoint.name(),
+                    endpoint.address(),
+                    endpoint.nodes().stream().map(ClusterNode::name).toList());
+        }
+    }
 
     record ClockReading(
             @JsonPropertyDescription("The cluster time.") Instant now,

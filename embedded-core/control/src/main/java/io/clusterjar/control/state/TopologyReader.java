@@ -64,7 +64,10 @@ final class TopologyReader {
                     new Topology.ClockReading(
                             clock.now(), deployment.timeline().now().toMillis(), clock.isFrozen(), clock.speed()),
                     nodes,
-                    masterNames);
+                    masterNames,
+                    deployment.stableEndpoints().stream()
+                            .map(Topology.EndpointInfo::of)
+                            .toList());
         });
     }
 

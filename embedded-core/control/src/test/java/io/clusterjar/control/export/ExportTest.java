@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.OldConnections;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.Twemproxy;
 import io.clusterjar.control.ApiFixture;
@@ -37,6 +38,23 @@ class ExportTest {
 
     private static void advance(ApiFixture api, String duration) {
         api.post("/v1/clock/advance", "{'duration':'" + duration + "'}").ok();
+    }
+
+    @Test
+    void shouldRepeatAManagedFailoverWithItsOptions() throws Exception {
+        try (ApiFixture api = new ApiFixture(EmbeddedRedis.builder()
+                .replicas(1)
+                .stableEndpoints(Duration.ofSeconds(3))
+                .managedFailover(Duration.ofSeconds(2), OldConnections.CLOSE_ON_WRITE)
+                .start())) {
+            api.put("/v1/clock", "{'frozen':true}").ok();
+            inject(api, "{'kind':'crash','node':'node-1'}");
+            advance(api, "8s");
+
+            assertThat(exportAndRun(api))
+                    .contains(".stableEndpoints(Duration.ofSeconds(3))")
+                    .contains(".managedFailover(Duration.ofSeconds(2), OldConnections.CLOSE_ON_WRITE)");
+        }
     }
 
     @Test
