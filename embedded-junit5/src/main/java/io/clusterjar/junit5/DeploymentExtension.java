@@ -12,7 +12,6 @@ import java.lang.reflect.Parameter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -92,10 +91,6 @@ abstract sealed class DeploymentExtension
         }
         if (hasParameters && context.getTestMethod().isPresent() && !SimulatedClusterExtension.isSimulated(context)) {
             declared(context).ifPresent(declared -> DeploymentStore.of(context, declared));
-        } else if (hasParameters && context.getTestInstanceLifecycle().orElse(null) == Lifecycle.PER_CLASS) {
-            declared(context)
-                    .flatMap(declared -> DeploymentStore.running(context, declared))
-                    .ifPresent(DeploymentHolder::resetIfUsed);
         }
     }
 

@@ -13,6 +13,7 @@ import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.internal.report.InlineState;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
@@ -41,6 +42,9 @@ final class ParameterRequest {
                 .orElseThrow(() -> error(missingReason(declared, scope)));
         this.deployment = holder.deployment();
         this.sharedHolder = DeploymentStore.isTest(context, scope) ? null : holder;
+        if (sharedHolder != null && parameter.getDeclaringExecutable() instanceof Constructor) {
+            holder.resetIfUsed(); // A per-class instance precedes the class's callbacks.
+        }
         this.source = declared.orElseThrow().request().toString(); // the holder may have been started for another class
         checkQualifiers();
     }

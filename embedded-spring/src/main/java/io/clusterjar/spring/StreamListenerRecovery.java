@@ -84,7 +84,6 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
                 .filter(task -> task.getState() != Task.State.CREATED)
                 .filter(task -> expected == null || expected.contains(task) || task.isActive())
                 .toList();
-        recorded = tasks;
         Map<Task, RuntimeException> failures = new LinkedHashMap<>();
         tasks.forEach(task -> checkGroup(task).ifPresent(failure -> failures.put(task, failure)));
         restart(tasks.stream().filter(task -> !failures.containsKey(task)).toList());

@@ -173,6 +173,9 @@ record SpringCombination(Library library, Topology topology, BetweenTests cleanu
 
     private Client clientOf(ApplicationContext context) {
         Set<Feature> features = EnumSet.allOf(Feature.class);
+        if (!hasStreamListener()) {
+            features.remove(Feature.STREAM_LISTENER);
+        }
         if (library == Library.LETTUCE_REACTIVE_POOL) {
             var values = context.getBean(ReactiveStringRedisTemplate.class).opsForValue();
             return new Client(
@@ -218,10 +221,17 @@ record SpringCombination(Library library, Topology topology, BetweenTests cleanu
                     new ChannelTopic(TestSequence.CHANNEL));
             return container;
         });
-        context.registerBean(
-                "orders",
-                StreamMessageListenerContainer.class,
-                () -> streamListener(context.getBean(RedisConnectionFactory.class), received));
+        if (hasStreamListener()) {
+            context.registerBean(
+                    "orders",
+                    StreamMessageListenerContainer.class,
+                    () -> streamListener(context.getBean(RedisConnectionFactory.class), received));
+        }
+    }
+
+    /** With Redisson 3.21, a listener fails at its first empty poll, without any fault. */
+    private boolean hasStreamListener() {
+        return library != Library.REDISSON || !Application.BOOT_2;
     }
 
     static StreamMessageListenerContainer<?, ?> streamListener(

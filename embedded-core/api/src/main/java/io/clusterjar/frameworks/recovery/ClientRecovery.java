@@ -93,8 +93,8 @@ public final class ClientRecovery {
                 if (disrupted || each.client.needsRecovery()) {
                     recoverWithinTimeout(each.client);
                 }
-                each.client.recordSubscriptions();
             });
+            warnOnFailure(each, each.client::recordSubscriptions);
         }
         if (disrupted && !clients.isEmpty() && !deployment.usesRedisServer()) {
             cleanup.run(); // A client that reconnects sends the commands that the last test left in its queue.

@@ -32,7 +32,7 @@ final class LettuceConnection {
         this.portsToLeave = portsToLeave;
         Reflected writer = connection.call("getChannelWriter");
         while (!writer.isA("DefaultEndpoint")) {
-            writer = writer.field("delegate", "defaultWriter");
+            writer = writer.field("delegate", "writer", "defaultWriter");
         }
         endpoint = writer;
         oldChannel = endpoint.field("channel");

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
@@ -50,10 +51,20 @@ public final class RedissonRecovery implements RecoverableClient {
                 scan();
             }
         }
-        // A channel that stays away has been unsubscribed by the last test.
-        Polling.atMost(RESUBSCRIBE_TIMEOUT, "Redisson has subscribed again", () -> channels()
-                .containsAll(recordedChannels));
+        Polling.atMost(RESUBSCRIBE_TIMEOUT, "Redisson has subscribed again", () -> missingChannels()
+                .isEmpty());
         Polling.until("all connections of Redisson are open", this::pingAll);
+        Set<String> missing = missingChannels();
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException(
+                    "Redisson has lost its subscription to " + missing + ", unless the last test unsubscribed");
+        }
+    }
+
+    private Set<String> missingChannels() {
+        Set<String> missing = new TreeSet<>(recordedChannels);
+        missing.removeAll(channels());
+        return missing;
     }
 
     private Reflected manager() {
@@ -100,13 +111,14 @@ public final class RedissonRecovery implements RecoverableClient {
             return false;
         }
         Map<Reflected, Future<?>> pings = new LinkedHashMap<>();
+        Reflected codec = client.constant("org.redisson.client.codec.StringCodec", "INSTANCE");
         Reflected ping = client.constant("org.redisson.client.protocol.RedisCommands", "PING");
         for (Reflected connection : connections) {
             Reflected command = connection.call("getCurrentCommand");
             if (command.isNull() || !command.call("isBlockingCommand").isTrue()) {
                 pings.put(
                         connection.call("getChannel"),
-                        connection.call("async", ping, new Object[0]).as(Future.class));
+                        connection.call("async", codec, ping, new Object[0]).as(Future.class));
             }
         }
         Polling.atMost(PING_TIMEOUT, "Redisson's connections answer", () -> pings.entrySet().stream()
