@@ -22,6 +22,7 @@ import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.RedisSentinelClient;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.providers.ConnectionProvider;
 import redis.clients.jedis.providers.SentineledConnectionProvider;
 
@@ -60,7 +61,18 @@ final class JedisClients implements ClientLibrary {
     private static Client single(ClientRequest request) {
         JedisClientConfig config = config(request);
         Jedis jedis = new Jedis(firstAddress(request), config);
-        return new Client(jedis, jedis, new JedisConnectionRecovery(jedis, config));
+        return new Client(jedis, () -> close(jedis), new JedisConnectionRecovery(jedis, config));
+    }
+
+    /** Jedis closes its socket, and then throws if a fault has kept it from sending a command. */
+    private static void close(Jedis jedis) {
+        try {
+            jedis.close();
+        } catch (JedisConnectionException e) {
+            if (jedis.isConnected()) {
+                throw e;
+            }
+        }
     }
 
     private static Client withPools(AutoCloseable client) {

@@ -1,6 +1,7 @@
 package io.clusterjar.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.api.RedissonClient;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** What the JUnit extension leaves to others, and what it removes between tests. */
 class ExtensionIsolationTest {
@@ -145,6 +147,22 @@ class ExtensionIsolationTest {
     @ValueSource(classes = {OwnArguments.class, OtherExtension.class})
     void shouldLeaveAParameterAloneWhenAnotherResolverSuppliesIt(Class<?> type) {
         assertThat(CaseRunner.failures(type)).isEmpty();
+    }
+
+    @RedisStandalone
+    static class BrokenJedis {
+        @Test
+        void test(EmbeddedRedis redis, Jedis jedis) {
+            assertThat(jedis.ping()).isEqualTo("PONG");
+            redis.network().allLinks().reset();
+            assertThatThrownBy(jedis::ping).isInstanceOf(JedisConnectionException.class);
+            assertThatThrownBy(jedis::ping).isInstanceOf(JedisConnectionException.class);
+        }
+    }
+
+    @Test
+    void shouldCloseAJedisThatCannotSendItsLastCommand() {
+        assertThat(CaseRunner.failures(BrokenJedis.class)).isEmpty();
     }
 
     @Test

@@ -30,12 +30,15 @@ final class MessageListenerRecovery implements RecoverableClient {
 
     @Override
     public void recordSubscriptions() {
-        recordedConnection = fields.field("subscriber").field("connection");
+        Reflected subscriber = fields.field("subscriber");
+        if (!subscriber.isNull()) {
+            recordedConnection = subscriber.field("connection");
+        }
     }
 
     @Override
     public void recover() {
-        if (container.isRunning()
+        if (fields.field("started").as(AtomicBoolean.class).get()
                 && !(topics("channelMapping").isEmpty()
                         && topics("patternMapping").isEmpty())) {
             Polling.until("the container has subscribed again", this::isSubscribed);
@@ -56,11 +59,16 @@ final class MessageListenerRecovery implements RecoverableClient {
     }
 
     private boolean isSubscribed() {
-        if (!fields.field("state").call("get").call("isListenerActivated").isTrue()) { // It has stopped retrying.
+        if (!state().call("isListenerActivated").isTrue()) { // It has stopped retrying.
             container.stop();
             container.start();
         }
-        return container.isListening() && (!usesJedis() || isConfirmed());
+        return state().call("isListening").isTrue() && (!usesJedis() || isConfirmed());
+    }
+
+    /** Reads the field, because a spy would record a call. */
+    private Reflected state() {
+        return fields.field("state").call("get");
     }
 
     private boolean usesJedis() {

@@ -5,9 +5,12 @@ import io.clusterjar.frameworks.recovery.ClientRecovery;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.frameworks.recovery.RedissonRecovery;
 import io.clusterjar.frameworks.recovery.Reflected;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
@@ -17,6 +20,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.data.redis.stream.Subscription;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Registers the singleton clients and listeners of a context for recovery between tests. Spring creates a
@@ -49,6 +53,9 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
         if (!beans.containsBeanDefinition(name)
                 || !beans.getMergedBeanDefinition(name).isPrototype()) {
             register(bean, name);
+            if (HAS_SPRING_DATA) {
+                SpringData.containersIn(bean).forEach(container -> register(container, name));
+            }
         }
         return bean;
     }
@@ -91,6 +98,22 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
 
     /** A separate class, because Spring Data is optional. It reads fields, because a mock would record a call. */
     private static final class SpringData {
+        /** Returns the listener containers in the fields of a bean, which may have created them itself. */
+        static List<Object> containersIn(Object bean) {
+            List<Object> containers = new ArrayList<>();
+            try {
+                ReflectionUtils.doWithFields(
+                        bean.getClass(),
+                        field -> Optional.ofNullable(field.get(bean)).ifPresent(containers::add),
+                        field -> (field.getType() == StreamMessageListenerContainer.class
+                                        || field.getType() == RedisMessageListenerContainer.class)
+                                && field.trySetAccessible());
+            } catch (IllegalStateException e) {
+                return containers; // A field has the type of an optional library that is absent.
+            }
+            return containers;
+        }
+
         static @Nullable Object clientUsedBy(Object object) {
             if (Templates.typeOf(object) != null || object instanceof RedisMessageListenerContainer) {
                 return new Reflected(object).field("connectionFactory").value();

@@ -2,23 +2,33 @@ package io.clusterjar.anyboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.spring.BetweenTests;
+import io.clusterjar.spring.EmbeddedRedisCluster;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.stream.MapRecord;
+import org.springframework.data.redis.connection.stream.StreamOffset;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
+import org.springframework.data.redis.stream.Subscription;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
@@ -148,5 +158,71 @@ class ContextCleanupTest {
     @Test
     void shouldKeepAGroupReaderBlockedWhenTheInitialDataHasItsGroup() {
         assertThat(Cases.failures(OwnReader.class)).isEmpty();
+    }
+
+    /** Keeps its container in a field, with one listener in a group and one without. */
+    static class OrderService implements AutoCloseable {
+        final BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        final StreamMessageListenerContainer<String, MapRecord<String, String, String>> container;
+        final Subscription audit;
+
+        OrderService(RedisConnectionFactory factory) {
+            container = SpringCombination.streamListener(factory, received);
+            container.receive(StreamOffset.fromStart("orders"), entry -> received.add("no group"));
+            audit = container.receive(StreamOffset.fromStart("audit"), entry -> {});
+        }
+
+        @Override
+        public void close() {
+            container.stop();
+        }
+    }
+
+    @SpringJUnitConfig({Application.Redis.class, OrderService.class})
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET, initialData = SpringCombination.GROUP)
+    @DirtiesContext
+    static class ListenersInAField {
+        @RepeatedTest(4)
+        void test(RepetitionInfo run, @Autowired EmbeddedRedis redis, @Autowired OrderService orders) throws Exception {
+            int number = run.getCurrentRepetition();
+            if (number == 1) {
+                assertThat(orders.audit.await(Duration.ofSeconds(10))).isTrue();
+                orders.audit.cancel();
+                redis.clock().advance(Duration.ofDays(2));
+            }
+            redis.node(0).execute("XADD", "orders", "*", "item", "book");
+            assertThat(Arrays.asList(
+                            orders.received.poll(10, TimeUnit.SECONDS), orders.received.poll(10, TimeUnit.SECONDS)))
+                    .containsExactlyInAnyOrder("book", "no group");
+            assertThat(orders.audit.isActive()).isFalse();
+            if (number == 2) {
+                redis.await()
+                        .untilAsserted(() -> assertThat((String) redis.node(0).execute("CLIENT", "LIST"))
+                                .containsPattern("flags=b .* cmd=xreadgroup"));
+                redis.node(0).execute("FLUSHALL");
+            }
+        }
+    }
+
+    @Test
+    void shouldRestartListenersAfterAClockJumpOrAFlushUnlessTheyWereCancelled() {
+        assertThat(Cases.failures(ListenersInAField.class)).isEmpty();
+    }
+
+    @SpringJUnitConfig(Object.class)
+    @EmbeddedRedisCluster(replicas = 1, betweenTests = BetweenTests.EMPTY)
+    @DirtiesContext
+    static class LosesANode {
+        @RepeatedTest(2)
+        void test(@Autowired EmbeddedCluster cluster) {
+            assertThat(cluster.isConverged()).isTrue();
+            cluster.node(0).restartWithoutData();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldResetWhenTheNodesCannotConverge() {
+        assertThat(Cases.failures(LosesANode.class)).isEmpty();
     }
 }

@@ -33,6 +33,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration.LettuceClientConfigurationBuilder;
 import org.springframework.data.redis.connection.stream.Consumer;
+import org.springframework.data.redis.connection.stream.MapRecord;
 import org.springframework.data.redis.connection.stream.ReadOffset;
 import org.springframework.data.redis.connection.stream.StreamOffset;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
@@ -234,7 +235,7 @@ record SpringCombination(Library library, Topology topology, BetweenTests cleanu
         return library != Library.REDISSON || !Application.BOOT_2;
     }
 
-    static StreamMessageListenerContainer<?, ?> streamListener(
+    static StreamMessageListenerContainer<String, MapRecord<String, String, String>> streamListener(
             RedisConnectionFactory factory, BlockingQueue<String> received) {
         var container = StreamMessageListenerContainer.create(factory);
         container.receiveAutoAck(

@@ -29,7 +29,10 @@ public final class DataCleanup {
         handle.healAll();
         Await await = handle.await().fastForward();
         await.until("all sleeping nodes to resume", () -> handle.faults().isEmpty());
-        await.converged();
+        if (!converges(deployment)) { // For example, a cluster node has lost its configuration.
+            reset(deployment, new SavedIndexes(handle));
+            return;
+        }
         await.until("all sentinels to leave TILT mode", () -> deployment.topology().sentinels().stream()
                 .noneMatch(server -> server.sentinel().isTilted()));
         ControlPlane control = deployment.controlPlane();
@@ -51,9 +54,17 @@ public final class DataCleanup {
                 launcher.clearTimeline("emptied");
             });
         } catch (RedisErrorException e) {
-            deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
-            indexes.restoreAfterReset();
+            reset(deployment, indexes); // FLUSHALL is renamed, or the nodes reject writes.
         }
+    }
+
+    private static boolean converges(Deployment deployment) {
+        return deployment.await().fastForward().tryUntil(deployment.topology()::converged);
+    }
+
+    private static void reset(Deployment deployment, SavedIndexes indexes) {
+        deployment.reset();
+        indexes.restoreAfterReset();
     }
 
     /** Hides the empty state from blocked clients. {@code XREADGROUP} would fail, although its group is restored. */

@@ -53,9 +53,9 @@ public final class ClientRecovery {
      * Counters of what can break a connection.
      *
      * @param changes the faults, and the changes of processes, roles and slots
-     * @param disconnects the client connections that the running embedded nodes have closed
+     * @param disruptedClients the clients whose connection or blocking read a running embedded node has ended
      */
-    private record Counts(long changes, long disconnects) {}
+    private record Counts(long changes, long disruptedClients) {}
 
     public ClientRecovery(RedisDeployment handle) {
         this(handle, TIMEOUT);
@@ -84,7 +84,7 @@ public final class ClientRecovery {
         Counts before = counts();
         cleanup.run();
         Counts after = counts();
-        boolean disrupted = !before.equals(afterLastCleanup) || after.disconnects() != before.disconnects();
+        boolean disrupted = !before.equals(afterLastCleanup) || after.disruptedClients() != before.disruptedClients();
         if (disrupted) { // A client that only reads, such as a subscriber, would wait for ever.
             deployment.launcher().runtime().network().resetStaleClientSockets();
         }
@@ -108,7 +108,7 @@ public final class ClientRecovery {
         return deployment.query(() -> new Counts(
                 launcher.recorder().changeCount() + deployment.faultRegistry().disruptionCount(),
                 launcher.nodes().stream()
-                        .mapToLong(ManagedNode::disconnectedClients)
+                        .mapToLong(ManagedNode::disruptedClients)
                         .sum()));
     }
 

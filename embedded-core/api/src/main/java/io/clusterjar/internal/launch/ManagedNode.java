@@ -103,9 +103,9 @@ public final class ManagedNode {
         return failedRequests;
     }
 
-    /** Returns the number of clients that the current process has disconnected. Only an embedded node counts them. */
-    public long disconnectedClients() {
-        return !isDown() && instance() instanceof RedisNode node ? node.disconnectedClients() : 0;
+    /** Returns {@link RedisNode#disruptedClients} of the current process, or 0 unless it is an embedded node. */
+    public long disruptedClients() {
+        return !isDown() && instance() instanceof RedisNode node ? node.disruptedClients() : 0;
     }
 
     /** Returns the address that clients connect to. */

@@ -59,6 +59,7 @@ public final class BlockedClients implements KeyListener {
     private long nextSequence;
     private boolean serving;
     private boolean held;
+    private long readersOfDeletedKeys;
     /** The deadline of the command being retried. It is kept if the command blocks again. */
     private long retryDeadlineMs;
 
@@ -382,8 +383,14 @@ public final class BlockedClients implements KeyListener {
         if (state != null
                 && state.cause == BlockingState.Cause.KEYS
                 && (state.unblockOnNoKey || entry != null && entry.type() == state.type)) {
+            readersOfDeletedKeys += entry == null ? 1 : 0;
             retry(state);
         }
+    }
+
+    /** Returns the number of {@code XREADGROUP} clients that were unblocked because their stream was deleted. */
+    public long readersOfDeletedKeys() {
+        return readersOfDeletedKeys;
     }
 
     private void retry(BlockingState state) {

@@ -213,9 +213,10 @@ public final class RedisNode implements RedisInstance {
         parts.listeners.releaseMovedPorts();
     }
 
-    /** Returns the number of client connections that the node has closed without a request by their client. */
-    public long disconnectedClients() {
-        return parts.engine.connections().disconnectedClients();
+    /** Returns the number of clients that the node has disconnected, or unblocked by deleting their stream. */
+    public long disruptedClients() {
+        return parts.engine.connections().disconnectedClients()
+                + parts.engine.blockedClients().readersOfDeletedKeys();
     }
 
     /** Becomes member {@code index} of a new cluster. Call this before {@link #start()}. */
