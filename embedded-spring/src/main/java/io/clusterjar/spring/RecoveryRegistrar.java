@@ -5,12 +5,12 @@ import io.clusterjar.frameworks.recovery.ClientRecovery;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.frameworks.recovery.RedissonRecovery;
 import io.clusterjar.frameworks.recovery.Reflected;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
@@ -98,15 +98,23 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
 
     /** A separate class, because Spring Data is optional. It reads fields, because a mock would record a call. */
     private static final class SpringData {
+        private static final List<Class<?>> CONTAINERS =
+                List.of(StreamMessageListenerContainer.class, RedisMessageListenerContainer.class);
+
         /** Returns the listener containers in the fields of a bean, which may have created them itself. */
         static List<Object> containersIn(Object bean) {
             List<Object> containers = new ArrayList<>();
             try {
                 ReflectionUtils.doWithFields(
                         bean.getClass(),
-                        field -> Optional.ofNullable(field.get(bean)).ifPresent(containers::add),
-                        field -> (field.getType() == StreamMessageListenerContainer.class
-                                        || field.getType() == RedisMessageListenerContainer.class)
+                        field -> {
+                            Object value = field.get(bean);
+                            if (CONTAINERS.stream().anyMatch(type -> type.isInstance(value))) {
+                                containers.add(value);
+                            }
+                        },
+                        field -> !Modifier.isStatic(field.getModifiers())
+                                && CONTAINERS.stream().anyMatch(field.getType()::isAssignableFrom)
                                 && field.trySetAccessible());
             } catch (IllegalStateException e) {
                 return containers; // A field has the type of an optional library that is absent.

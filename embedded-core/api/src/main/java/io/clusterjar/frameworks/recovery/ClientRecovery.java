@@ -5,7 +5,6 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.deployment.Deployment;
-import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.time.Duration;
 import java.util.List;
@@ -81,12 +80,14 @@ public final class ClientRecovery {
 
     /** Runs a cleanup of the nodes, which must be repeatable, and then recovers the clients that need it. */
     public void cleanUp(Runnable cleanup) {
-        Counts before = counts();
+        boolean changed = changes() != afterLastCleanup.changes(); // The cleanup itself records changes.
         cleanup.run();
         Counts after = counts();
-        boolean disrupted = !before.equals(afterLastCleanup) || after.disruptedClients() != before.disruptedClients();
-        if (disrupted) { // A client that only reads, such as a subscriber, would wait for ever.
+        boolean disrupted = changed || after.disruptedClients() != afterLastCleanup.disruptedClients();
+        if (disrupted) {
+            // A client that only reads, such as a subscriber, would never detect a half-open socket.
             deployment.launcher().runtime().network().resetStaleClientSockets();
+            deployment.topology().renewLinks();
         }
         for (Registration each : clients) {
             warnOnFailure(each, () -> {
@@ -103,13 +104,16 @@ public final class ClientRecovery {
         afterLastCleanup = after;
     }
 
+    private long changes() {
+        return deployment.launcher().recorder().changeCount()
+                + deployment.faultRegistry().disruptionCount();
+    }
+
     private Counts counts() {
-        Launcher launcher = deployment.launcher();
+        List<ManagedNode> nodes = deployment.launcher().nodes();
         return deployment.query(() -> new Counts(
-                launcher.recorder().changeCount() + deployment.faultRegistry().disruptionCount(),
-                launcher.nodes().stream()
-                        .mapToLong(ManagedNode::disruptedClients)
-                        .sum()));
+                changes(),
+                nodes.stream().mapToLong(ManagedNode::disruptedClients).sum()));
     }
 
     private void warnOnFailure(Registration client, Runnable action) {

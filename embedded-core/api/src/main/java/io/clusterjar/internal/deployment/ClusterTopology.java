@@ -6,6 +6,7 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.launch.ManagedNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A Redis cluster: the nodes divide the slots among themselves and elect their masters. */
 public final class ClusterTopology extends DeploymentTopology {
+    private static final Duration LINK_TIMEOUT = Duration.ofSeconds(5);
+
     public ClusterTopology(Deployment deployment) {
         super(deployment);
     }
@@ -98,6 +101,22 @@ public final class ClusterTopology extends DeploymentTopology {
             }
         }
         super.propagateTopology();
+    }
+
+    @Override
+    public void renewLinks() {
+        if (deployment.usesRedisServer()) {
+            return;
+        }
+        deployment.announce(); // A half-open link is reset when it is used.
+        deployment.launcher().runtime().time().settle();
+        // A link to a wrong announced address never opens, which the start has reported.
+        var unused = deployment.await().atMost(LINK_TIMEOUT).tryUntil(() -> {
+            List<Server> running = deployment.runningNodes();
+            return running.stream().allMatch(node -> running.stream()
+                    .allMatch(
+                            other -> !node.knows(other.id()) || node.inspector().hasBusLinkTo(other.id())));
+        });
     }
 
     @Override

@@ -103,6 +103,9 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
         return false;
     }
 
+    /** Replaces the half-open links between healed nodes, which would lose the next published message. */
+    public void renewLinks() {}
+
     /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
     public void propagateTopology() {
         BooleanSupplier listed = new BooleanSupplier() {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,16 +75,16 @@ public final class FaultRegistry {
     private volatile List<Entry> entries = List.of();
 
     private long lastId;
-    private long disruptionCount;
+    private final AtomicLong disruptionCount = new AtomicLong();
 
     public FaultRegistry(Deployment deployment) {
         this.deployment = deployment;
         this.launcher = deployment.launcher();
     }
 
-    /** Returns the number of faults ever injected, except those of the cluster clock. Called at a safepoint. */
+    /** Returns the number of faults ever injected, except those of the cluster clock. Thread-safe. */
     public long disruptionCount() {
-        return disruptionCount;
+        return disruptionCount.get();
     }
 
     Launcher launcher() {
@@ -112,7 +113,7 @@ public final class FaultRegistry {
                 all.add(entry);
                 entries = all;
                 if (entry.target() != Target.CLUSTER_CLOCK) {
-                    disruptionCount++;
+                    disruptionCount.incrementAndGet();
                 }
                 recorder.faultHistory()
                         .onInjected(

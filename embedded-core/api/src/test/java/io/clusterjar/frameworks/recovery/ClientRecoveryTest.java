@@ -2,6 +2,8 @@ package io.clusterjar.frameworks.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.ClusterNode;
+import io.clusterjar.CrashMode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientRecoveryTest {
     private static final Logger LOG = Logger.getLogger(ClientRecovery.class.getName());
@@ -68,6 +71,25 @@ class ClientRecoveryTest {
                 assertThat(recoveries.getAndSet(0)).isOne();
             }
             assertThat(warnings).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldDeliverTheFirstMessageToEveryNodeAfterAPowerLoss(boolean resets) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().replicas(1).start()) {
+            ClientRecovery recovery = new ClientRecovery(cluster);
+            recovery.register("the client", recoveries::incrementAndGet);
+            for (ClusterNode lost : cluster.nodes()) {
+                lost.crash(CrashMode.POWER_LOSS);
+
+                recovery.cleanUp(resets ? cluster::reset : () -> DataCleanup.healAndFlush(cluster));
+
+                cluster.nodes().forEach(node -> node.execute("PUBLISH", "news", "sale"));
+                cluster.await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> assertThat(
+                                (String) lost.execute("CLUSTER", "INFO"))
+                        .contains("cluster_stats_messages_publish_received:5"));
+            }
         }
     }
 
