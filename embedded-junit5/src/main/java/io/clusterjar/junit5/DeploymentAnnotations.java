@@ -9,9 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /**
  * Finds the nearest deployment annotation: on the method, the class, its supertypes, then the enclosing classes.
@@ -59,7 +64,17 @@ final class DeploymentAnnotations {
     }
 
     /** Throws if a life cycle method has one of our annotations, because JUnit ignores extensions there. */
-    static void requireNoneOn(Method lifeCycleMethod) {
+    static void requireNoneOnLifeCycleMethods(Class<?> testClass) {
+        for (Class<? extends Annotation> phase :
+                List.of(BeforeAll.class, BeforeEach.class, AfterEach.class, AfterAll.class)) {
+            for (Method method :
+                    AnnotationSupport.findAnnotatedMethods(testClass, phase, HierarchyTraversalMode.TOP_DOWN)) {
+                requireNoneOn(method);
+            }
+        }
+    }
+
+    private static void requireNoneOn(Method lifeCycleMethod) {
         List<Annotation> found = new ArrayList<>();
         collect(lifeCycleMethod, found, new HashSet<>());
         if (!found.isEmpty() || AnnotationSupport.isAnnotated(lifeCycleMethod, RedisChaos.class)) {

@@ -7,7 +7,6 @@ import io.clusterjar.frameworks.DeclaredChaos;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +59,7 @@ abstract sealed class DeploymentExtension
         if (declared == null) {
             return;
         }
+        DeploymentAnnotations.requireNoneOnLifeCycleMethods(context.getRequiredTestClass());
         DeploymentHolder running = DeploymentStore.running(context, declared).orElse(null);
         if (running != null && hasBeforeAll(context.getRequiredTestClass())) {
             running.resetIfUsed();
@@ -206,38 +206,6 @@ abstract sealed class DeploymentExtension
     @Override
     public void handleAfterAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         throw FailureHandler.withReport(failure, context);
-    }
-
-    @Override
-    public void interceptBeforeAllMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        DeploymentAnnotations.requireNoneOn(method.getExecutable());
-        invocation.proceed();
-    }
-
-    @Override
-    public void interceptBeforeEachMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        DeploymentAnnotations.requireNoneOn(method.getExecutable());
-        invocation.proceed();
-    }
-
-    @Override
-    public void interceptAfterEachMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        DeploymentAnnotations.requireNoneOn(method.getExecutable());
-        invocation.proceed();
-    }
-
-    @Override
-    public void interceptAfterAllMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        DeploymentAnnotations.requireNoneOn(method.getExecutable());
-        invocation.proceed();
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class ClientRecovery {
     ClientRecovery(RedisDeployment handle, Duration timeout) {
         this.deployment = Handles.deployment(handle);
         this.timeout = timeout;
-        afterLastCleanup = counts();
+        afterLastCleanup = deployment.query(this::counts);
     }
 
     /** Adds a client, which recovers after those that were added before it. Warnings use the name. */
@@ -75,7 +75,7 @@ public final class ClientRecovery {
 
     /** Returns true if anything since the last cleanup can have broken a connection. */
     public boolean isDisrupted() {
-        return !counts().equals(afterLastCleanup);
+        return !deployment.query(this::counts).equals(afterLastCleanup);
     }
 
     /** Runs a cleanup of the nodes, which must be repeatable, and then recovers the clients that need it. */
@@ -109,11 +109,12 @@ public final class ClientRecovery {
                 + deployment.faultRegistry().disruptionCount();
     }
 
+    /** Includes everything up to this thread's last safepoint. A cleanup ends with one, and another would slow it. */
     private Counts counts() {
         List<ManagedNode> nodes = deployment.launcher().nodes();
-        return deployment.query(() -> new Counts(
+        return new Counts(
                 changes(),
-                nodes.stream().mapToLong(ManagedNode::disruptedClients).sum()));
+                nodes.stream().mapToLong(ManagedNode::disruptedClients).sum());
     }
 
     private void warnOnFailure(Registration client, Runnable action) {

@@ -105,7 +105,7 @@ public final class ManagedNode {
 
     /** Returns {@link RedisNode#disruptedClients} of the current process, or 0 unless it is an embedded node. */
     public long disruptedClients() {
-        return !isDown() && instance() instanceof RedisNode node ? node.disruptedClients() : 0;
+        return redisInstance instanceof RedisNode node ? node.disruptedClients() : 0;
     }
 
     /** Returns the address that clients connect to. */
