@@ -347,24 +347,12 @@ public final class DeploymentSpec {
             }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
                 StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
-                checkAnnouncedAddresses();
+                AnnouncedAddresses.check(shape, config(), launch, sentinels);
             }
         } catch (RuntimeException e) {
             runtime.close();
             resolved.disks().cleanUp();
             throw e;
-        }
-    }
-
-    private void checkAnnouncedAddresses() {
-        if (shape.joined()) {
-            AnnouncedAddresses.requireReachableMasters(config(), shape.masters());
-        }
-        if (shape.nodes() > 1) {
-            AnnouncedAddresses.checkNodes(launch.name(), launch.definitions().get(0));
-        }
-        if (sentinels != null) {
-            AnnouncedAddresses.checkSentinels(launch.name(), sentinels);
         }
     }
 

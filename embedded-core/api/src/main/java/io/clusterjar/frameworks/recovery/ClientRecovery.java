@@ -2,10 +2,12 @@ package io.clusterjar.frameworks.recovery;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.access.Handles;
+import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.launch.ManagedNode;
+import io.clusterjar.runtime.virtualnet.StaleClientSockets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -86,7 +88,7 @@ public final class ClientRecovery {
         boolean disrupted = changed || after.disruptedClients() != afterLastCleanup.disruptedClients();
         if (disrupted) {
             // A client that only reads, such as a subscriber, would never detect a half-open socket.
-            deployment.launcher().runtime().network().resetStaleClientSockets();
+            StaleClientSockets.reset(deployment.launcher().runtime().network());
             deployment.topology().renewLinks();
         }
         for (Registration each : clients) {
@@ -111,10 +113,13 @@ public final class ClientRecovery {
 
     /** Includes everything up to this thread's last safepoint. A cleanup ends with one, and another would slow it. */
     private Counts counts() {
-        List<ManagedNode> nodes = deployment.launcher().nodes();
-        return new Counts(
-                changes(),
-                nodes.stream().mapToLong(ManagedNode::disruptedClients).sum());
+        long disruptedClients = 0;
+        for (ManagedNode node : deployment.launcher().nodes()) {
+            if (node.state() != ManagedNode.State.DOWN && node.instance() instanceof RedisNode embedded) {
+                disruptedClients += embedded.disruptedClients();
+            }
+        }
+        return new Counts(changes(), disruptedClients);
     }
 
     private void warnOnFailure(Registration client, Runnable action) {

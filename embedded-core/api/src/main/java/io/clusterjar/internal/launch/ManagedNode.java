@@ -103,11 +103,6 @@ public final class ManagedNode {
         return failedRequests;
     }
 
-    /** Returns {@link RedisNode#disruptedClients} of the current process, or 0 unless it is an embedded node. */
-    public long disruptedClients() {
-        return redisInstance instanceof RedisNode node ? node.disruptedClients() : 0;
-    }
-
     /** Returns the address that clients connect to. */
     public Address address() {
         return addresses.current();

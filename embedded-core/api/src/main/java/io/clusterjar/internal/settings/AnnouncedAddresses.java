@@ -5,8 +5,11 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.internal.launch.ClusterLayout;
+import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
 import java.lang.System.Logger.Level;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the addresses that servers announce. Containers can all announce one port, because each has its own host. The
@@ -17,8 +20,22 @@ import java.lang.System.Logger.Level;
 public final class AnnouncedAddresses {
     private AnnouncedAddresses() {}
 
+    /** Runs all checks for a deployment that is about to start. */
+    public static void check(
+            ClusterLayout shape, ServerConfig config, LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
+        if (shape.joined()) {
+            requireReachableMasters(config, shape.masters());
+        }
+        if (shape.nodes() > 1) {
+            checkNodes(launch.name(), launch.definitions().get(0));
+        }
+        if (sentinels != null) {
+            checkSentinels(launch.name(), sentinels);
+        }
+    }
+
     /** Rejects a cluster in which neither clients nor nodes can distinguish the masters. */
-    public static void requireReachableMasters(ServerConfig config, int masters) {
+    private static void requireReachableMasters(ServerConfig config, int masters) {
         AnnouncedPort client = config.number(ConfigKey.PORT) == 0 ? AnnouncedPort.CLUSTER_TLS : AnnouncedPort.CLUSTER;
         if (masters > 1 && client.isSetIn(config) && AnnouncedPort.CLUSTER_BUS.isSetIn(config)) {
             throw new IllegalArgumentException(client.setting(config) + " and "
@@ -42,7 +59,7 @@ public final class AnnouncedAddresses {
     }
 
     /** Logs a warning for each announced address at which the sentinels cannot reach each other. */
-    public static void checkSentinels(String deployment, SentinelGroupSpec sentinels) {
+    private static void checkSentinels(String deployment, SentinelGroupSpec sentinels) {
         if (sentinels.ports().size() < 2) {
             return;
         }

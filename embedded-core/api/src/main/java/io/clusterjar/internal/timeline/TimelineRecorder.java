@@ -60,13 +60,11 @@ public final class TimelineRecorder {
     private final Map<Long, FaultCounter> faults = new LinkedHashMap<>();
     private final IdentityHashMap<InjectedFault, FaultCounter> activeFaults = new IdentityHashMap<>();
     private final Map<TimelineLane, long[]> packets = new LinkedHashMap<>();
-    private final Map<TimelineLane, Long> firstRoles = new HashMap<>();
-    private final Set<String> changedRoles = new LinkedHashSet<>();
+    private final ChangeSummary changes = new ChangeSummary();
     private final FaultHistory faultHistory = new FaultHistory();
     private long startNs;
     private long nextNumber;
     private long faultNumber;
-    private long changeCount;
     private long nextFaultId;
     /** The cursor at the last {@link #clear}, which takes one cursor value itself. */
     private long baseCursor;
@@ -174,15 +172,7 @@ public final class TimelineRecorder {
         long atNs = nowNs.getAsLong() - startNs;
         long eventNumber = nextNumber++;
         ring(kind, lane).add(eventNumber, atNs, kind, lane, other, a, b, c, text);
-        if (kind.affectsClients()) {
-            changeCount++;
-        }
-        if (kind == EventKind.ROLE && lane != null) {
-            Long firstRole = firstRoles.putIfAbsent(lane, a);
-            if (firstRole != null && firstRole != a) {
-                changedRoles.add(lane.name());
-            }
-        }
+        changes.onEvent(kind, lane, a);
         if (EventFormatter.isLogged(kind)) {
             if (lines.size() == MAX_LINES) {
                 lines.remove();
@@ -221,8 +211,7 @@ public final class TimelineRecorder {
         lines.clear();
         retainedStates.clear();
         packets.clear();
-        firstRoles.clear();
-        changedRoles.clear();
+        changes.clearRoles();
         faultHistory.clear();
         baseCursor += nextNumber + 1;
         clearCount++;
@@ -240,7 +229,7 @@ public final class TimelineRecorder {
 
     /** Returns the names of the nodes that were promoted or demoted. */
     public synchronized Set<String> nodesWithChangedRole() {
-        return Set.copyOf(changedRoles);
+        return changes.changedRoles();
     }
 
     public FaultHistory faultHistory() {
@@ -274,7 +263,7 @@ public final class TimelineRecorder {
 
     /** Returns the number of events ever recorded that can break a client's connections or outdate its topology. */
     public synchronized long changeCount() {
-        return changeCount;
+        return changes.count();
     }
 
     /** Returns the number of network faults ever injected, including evicted and cleared ones. */

@@ -145,17 +145,6 @@ public final class VirtualNetwork {
         });
     }
 
-    /** Resets the sockets of clients that healed faults have left half-open, or with undelivered data. */
-    public void resetStaleClientSockets() {
-        atSafepoint(() -> {
-            for (LinkWatcher watcher : watchers()) {
-                if (watcher instanceof Pipe pipe && pipe.isOfStaleClientSocket()) {
-                    pipe.reset();
-                }
-            }
-        });
-    }
-
     /** Holds, drops or duplicates matching bus packets on these links. */
     public MessageFilter filterMessages(Links links, Predicate<BusMessage> predicate, MessageFilter.Action action) {
         return filterMessages(links, predicate, action, action + " of bus messages on " + links);
@@ -329,7 +318,7 @@ public final class VirtualNetwork {
         return sumNs;
     }
 
-    private List<LinkWatcher> watchers() {
+    List<LinkWatcher> watchers() {
         synchronized (watchers) {
             return List.copyOf(watchers);
         }
