@@ -58,9 +58,18 @@ public final class ActiveFault implements Fault {
         REQUEST,
         /** {@link Network#tcpRetries}. */
         TCP_RETRIES,
-        /** A paused process. */
+        /**
+         * A paused process.
+         *
+         * <p>A plan step skips an application instance that is not running.
+         */
         PAUSE,
-        /** A process crash or a power loss. */
+        /**
+         * A process crash or a power loss.
+         *
+         * <p>The crash of an application instance ends its pause, and healing restarts it. A plan step skips an
+         * instance that is down.
+         */
         CRASH,
         /** A disk on which fsync fails. */
         FAIL_FSYNC,
@@ -68,17 +77,36 @@ public final class ActiveFault implements Fault {
         FULL_DISK,
         /** A slow disk. */
         SLOW_DISK,
-        /** A node clock that is ahead or behind. */
+        /**
+         * A node clock that is ahead or behind.
+         *
+         * <p>On an application instance, a new skew replaces the old one.
+         */
         SKEW,
         /** A node clock that runs fast or slow. */
         DRIFT,
         /** A cluster clock that does not run at normal speed. */
         SPEED,
-        /** A frozen cluster clock. */
+        /**
+         * A frozen cluster clock.
+         *
+         * <p>A plan step ends when the test or {@link Chaos#await()} advances the clock past its end.
+         */
         FREEZE,
         /** A running {@link Chaos} plan. The faults that it injects are listed separately. */
         CHAOS,
-        /** Nodes that run at other addresses than their original ones. */
+        /**
+         * Nodes that run at other addresses than their original ones.
+         *
+         * <ul>
+         *   <li>With {@code permanent=true}, a node keeps its new address when the fault is healed. Only
+         *       {@code reset()} returns it.
+         *   <li>{@code host=127.0.0.2} moves nodes to another loopback address, and keeps their ports. In real time,
+         *       the machine must have that address, which macOS does not by default.
+         *   <li>{@code swapWith} exchanges addresses pair by pair. A node that is down stays down. It cannot be
+         *       combined with the other options.
+         * </ul>
+         */
         ADDRESS,
         /** A node that is held while it loads its data. */
         LOADING,
@@ -105,6 +133,8 @@ public final class ActiveFault implements Fault {
         /**
          * A temporary {@code CONFIG SET}.
          *
+         * <p>It cannot change {@code port}, {@code tls-port} or {@code bind}.
+         *
          * @since 0.1.0
          */
         CONFIG,
@@ -123,11 +153,19 @@ public final class ActiveFault implements Fault {
         /**
          * A damaged or missing file of a node that is down. It ends when the node starts.
          *
+         * <p>If the glob {@code file} has several matches, it selects the one with the highest number. A plan step is
+         * skipped if nothing matches. {@code bytes} is at most 16 MiB. With {@code changed-byte}, a distance beyond the
+         * start of the file wraps around.
+         *
+         * <p>Healing restarts the node only if this fault has killed it.
+         *
          * @since 0.1.0
          */
         DAMAGE_FILE,
         /**
          * The loss of all files of a node that is down. It ends when the node starts.
+         *
+         * <p>Healing restarts the node only if this fault has killed it.
          *
          * @since 0.1.0
          */
@@ -141,11 +179,16 @@ public final class ActiveFault implements Fault {
         /**
          * The silent loss of the connections that were open when it was injected.
          *
+         * <p>No FIN or RST is sent, so each end notices the loss only through a timeout. Healing resets the dropped
+         * connections.
+         *
          * @since 0.1.0
          */
         DROP_OPEN,
         /**
          * A node whose heap has no room for more data.
+         *
+         * <p>The fault lasts across restarts. Reads, deletions, replication and {@code execute(..)} still work.
          *
          * @since 0.1.0
          */
@@ -153,11 +196,24 @@ public final class ActiveFault implements Fault {
         /**
          * Host names that resolve late or not at all on a machine of an edge site.
          *
+         * <p>It needs {@code delay}, {@code fail=true} or both. A machine has the name of its first node, and resolves
+         * as that node. It keeps using the last good answer. With a target such as {@code client(app-1)}, the fault
+         * affects a simulated application's look-ups of endpoint names.
+         *
          * @since 0.1.0
          */
         DNS,
         /**
          * A fault that waits for a Redis, SQL or HTTP call of a simulated application.
+         *
+         * <ul>
+         *   <li>It ignores the calls of the test and of an instance's start-up, and administrative commands such as
+         *       {@code PING}, {@code AUTH}, {@code ACL} and {@code CLUSTER}. It does not see HTTP/2, or a Redis
+         *       connection after its first subscription.
+         *   <li>The text that {@code pattern} matches ends after 500 characters or 16 Redis arguments.
+         *   <li>{@code drop-request} also loses the commands of a pipeline that are in the same write.
+         *   <li>{@code failover} waits while any server is down or paused.
+         * </ul>
          *
          * @since 0.1.0
          */

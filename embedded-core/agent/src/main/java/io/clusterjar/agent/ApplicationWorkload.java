@@ -83,8 +83,24 @@ public interface ApplicationWorkload extends Workload {
 
     /**
      * Returns a copy in which each instance has its own static fields for these packages and their subpackages. That is
-     * the default for the application and for most libraries, so name only a package that the manual lists as shared.
+     * the default for the application and for most libraries, so name only a package that is listed below.
      * The copy has its own class loaders.
+     *
+     * <p>The following state is shared by default. It exists once per class loader, which serves many seeds.
+     *
+     * <ul>
+     *   <li>Class metadata: Spring's packages {@code core}, {@code beans} and {@code util}, Kotlin reflection, Groovy,
+     *       and one cache each in Lettuce and Redisson. This method isolates it.
+     *   <li>A library class with native methods, {@code serialPersistentFields}, or an {@code Unsafe} offset of a
+     *       static field. This method isolates it, unless that code reads the field.
+     *   <li>SLF4J, Logback, Log4j, Commons Logging, JBoss Logging, CGLIB, Byte Buddy, AspectJ, AssertJ and Mockito.
+     *       They need no isolation.
+     *   <li>Netty's facts about the machine, and a library class whose static initializer starts a child process. They
+     *       need no isolation either.
+     *   <li>H2, which the simulation resets for each seed, and HSQLDB, Derby and SQLite, which it does not reset.
+     *   <li>Enum constants and their fields, classes nested in an enum, the fields of an interface that was compiled
+     *       for Java 7 or earlier, and registries of the JDK. They cannot be isolated.
+     * </ul>
      */
     ApplicationWorkload packages(String... packages);
 
@@ -93,6 +109,12 @@ public interface ApplicationWorkload extends Workload {
      * The server listens on the simulated network only. The scenario and all instances reach it by the name of its
      * instance and its configured port, as in {@code http://app-1:8080}. Connections to {@code app} go to the running
      * instances in turn. A plain {@link Application} can listen without this option.
+     *
+     * <p>A connection to an instance is refused while it is down, and until its server has started. {@code app}
+     * includes paused instances, and refuses connections if none is running. A connection to a port on which a running
+     * Spring Boot instance has never listened fails the run, so that a wrong URL does not pass for a network fault.
+     *
+     * <p>A cookie store keeps {@code app-1} and {@code app-2} apart, so copy the session cookie to use a login on both.
      *
      * @throws IllegalArgumentException if it is enabled for a plain {@link Application}
      * @since 0.1.0
@@ -105,6 +127,10 @@ public interface ApplicationWorkload extends Workload {
      * Returns a copy that also runs the instances of another application, such as a worker. A workload can have 16 such
      * services. Faults hit their instances like the others, and {@link Instances#get} finds them. The other methods of
      * this workload configure only its own application.
+     *
+     * <p>All applications start at the same time and share one class path. To give one its own configuration file, set
+     * its property {@code spring.config.name}. If Spring MVC is on the class path, a WebFlux service needs
+     * {@code spring.main.web-application-type=reactive}.
      *
      * @param name the host name of the service. With {@code worker}, its instances are {@code worker-1} and so on.
      * @param service a workload without a scenario or services

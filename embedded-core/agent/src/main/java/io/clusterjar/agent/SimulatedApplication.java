@@ -49,6 +49,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * refused: {@code @BeforeAll} methods, constructor parameters, and fields that an extension injects, unless the value
  * is of a JDK or JUnit type.
  *
+ * <p>{@code @Nested}, assumptions, AssertJ and Awaitility work. Spring's test annotations, such as
+ * {@code @ActiveProfiles}, do not reach the instances and log a warning. So does a test without {@link #invariants} or
+ * {@link #setup} that returns before its first fault.
+ *
  * @since 0.1.0
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -85,7 +85,8 @@ public final class Invariants {
      *
      * <p>Redis itself can violate this if two failovers start within seconds. A sentinel that learns of the newer epoch
      * continues its own failover, and announces its own choice with that epoch. The sentinels then disagree about the
-     * master until the next failover.
+     * master until the next failover, and each group demotes the other's master for about 30 seconds. Omit the
+     * invariant to observe that.
      */
     public static Invariant noFailoverIsOvertaken() {
         return new Named(SentinelInvariants.NoneSuperseded.NAME, SentinelInvariants.NoneSuperseded::new);

@@ -37,7 +37,8 @@ import java.util.function.Consumer;
  * invariants make their final checks. The same seed produces the same run on any machine and JVM.
  *
  * <p>If the workload runs application instances, a failing seed is run twice. {@link SeedResult#remark} reports the
- * first difference between the runs.
+ * first difference between the runs. The first 2,097,152 events are compared. Beyond 65,536, it shows only the event of
+ * the second run.
  *
  * <p>Immutable and thread-safe. Each configuration method returns a new simulation.
  *

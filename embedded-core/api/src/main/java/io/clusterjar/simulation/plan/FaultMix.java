@@ -134,11 +134,15 @@ public final class FaultMix implements FaultSource {
          * Restarts a cluster node at a new address, which it keeps after healing. An application must refresh its
          * topology to find it. Occurs at most once per plan, and only with application instances and several masters.
          *
+         * <p>It also finds clients that are configured with only one node.
+         *
          * @since 0.1.0
          */
         APP_TOPOLOGY(3),
         /**
          * Makes the SQL database slow or unreachable, for one application instance or for all. Off by default.
+         *
+         * <p>The fault lasts up to 30 s.
          *
          * @since 0.1.0
          */

@@ -49,6 +49,10 @@ public final class FaultPlan implements FaultSource {
     /**
      * Parses the text form. Line breaks or {@code ;} separate steps. Lines that start with {@code #} are comments.
      *
+     * <p>A start or length without a unit is in milliseconds if the {@linkplain FaultSpec#parse old spelling} has the
+     * fault's name. With any other name, such as {@code latency} or {@code isolate}, a value other than 0 requires a
+     * unit.
+     *
      * @throws IllegalArgumentException if a step is malformed
      */
     public static FaultPlan parse(String text) {

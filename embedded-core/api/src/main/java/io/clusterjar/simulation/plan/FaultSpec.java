@@ -60,6 +60,26 @@ public sealed interface FaultSpec
     /**
      * Parses the text form, without the times of a step. The old spelling is also accepted.
      *
+     * <p>In the old spelling, which replay lines use, a number without a unit is in milliseconds. The exceptions are
+     * {@code latency} and {@code jitter} of {@code slow}, which are microseconds. The names differ as follows:
+     *
+     * <ul>
+     *   <li>{@code cut A B} is {@code partition A B}, {@code cut A rest} is {@code isolate A}, and {@code way=one} is
+     *       {@code oneWay=true}. {@code cut} is the link fault only with {@code share=}.
+     *   <li>{@code slow} is {@code latency}, and {@code lossy} is {@code loss}.
+     *   <li>{@code narrow bytes=} is {@code bandwidth bytesPerSecond=}.
+     *   <li>{@code slice bytes=} is {@code slice maxBytes=}.
+     *   <li>{@code close} is {@code close-after}, and {@code idle} is {@code drop-idle}.
+     *   <li>{@code messages action=HOLD} is {@code hold-messages}.
+     *   <li>{@code requests command=} is {@code request commands=}.
+     *   <li>{@code crash mode=POWER_LOSS} is {@code crash powerLoss=true}.
+     *   <li>{@code skew by=} is {@code skew offset=}.
+     *   <li>{@code disk kind=SLOW by=} is {@code slow-disk duration=}.
+     *   <li>{@code relocate A old=} is {@code address A oldAddress=}.
+     *   <li>{@code reassign A B} is {@code address A successor=B}.
+     *   <li>{@code config A hz=100} is {@code config A name=hz value=100}.
+     * </ul>
+     *
      * @throws IllegalArgumentException if the text is malformed
      * @since 0.1.0
      */
