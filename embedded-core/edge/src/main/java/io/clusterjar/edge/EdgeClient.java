@@ -108,6 +108,17 @@ public final class EdgeClient {
      * <p>The command must have a key, and every machine of a site must have the outbox. At the outbox's limit, the
      * command throws {@link OutboxFullException}, and has changed nothing.
      *
+     * <p>The events have the order of the writes on a single machine, and that within each hash slot in a site. They
+     * are not ordered with those of {@link Outbox#add}. Delivery begins within 100 ms, or 1 second after a quiet
+     * minute. With {@code replicas(1)}, a shard sends no event while a copy is away.
+     *
+     * <p>The events are in lists named <code>clusterjar:outbox:{N}</code>, which {@code KEYS} and {@code DBSIZE}
+     * include. {@code DEL} and {@code CLUSTER FLUSHSLOT} delete them. {@code FLUSHALL} and {@code FLUSHDB} keep them,
+     * unless the free heap is below six times their size; they then log a warning.
+     *
+     * <p>{@link EdgeRedisBuilder#outboxLimit} applies to each master, beside the queue of {@link Outbox#add}. The bytes
+     * include about 50 for each event.
+     *
      * @param event as for {@link Outbox#add}
      * @since 0.1.0
      */
@@ -123,7 +134,8 @@ public final class EdgeClient {
      * <p>In a site, {@code KEYS}, {@code SCAN}, {@code RANDOMKEY}, {@code DBSIZE}, {@code FLUSHALL}, {@code FLUSHDB},
      * {@code SCRIPT LOAD}, {@code EXISTS} and {@code FLUSH}, and the writes of {@code FUNCTION} and Search cover all
      * shards, one after another. They wait until every master serves and no slot is moving. After a failover or a resize,
-     * a {@code SCAN} starts again. Any other command without a key runs on one node of this machine, if possible a master.
+     * a {@code SCAN} starts again, so it can return a key twice. Any other command without a key runs on one node of
+     * this machine, if possible a master.
      *
      * @param words the command and its arguments
      * @return a {@code String}, {@code Long}, {@code List} or null

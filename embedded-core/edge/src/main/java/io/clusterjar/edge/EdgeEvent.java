@@ -12,6 +12,11 @@ import java.util.Optional;
  * only the latest is delivered every 30 seconds, and its message counts the suppressed ones. The last event of a subject
  * therefore always describes its current state.
  *
+ * <p>A link or role that changes and changes back between two samples of the health causes no event.
+ *
+ * <p>Events, reasons and the engine's warnings can quote another server. Their control characters are escaped, and a
+ * text of more than 1,000 characters loses its middle.
+ *
  * @param time the system time of the change
  * @param machine the name of the machine
  * @param node the name of the node, or empty if the event concerns the whole machine

@@ -39,6 +39,10 @@ public interface EdgeHealth {
      * Returns the time since a replica last received data or a ping from its master. With several replicas on this
      * machine, it is the longest such time. An idle master sends a ping every 10 seconds by default.
      *
+     * <p>A silent link counts as up until {@code repl-timeout} (60 seconds), but the age grows meanwhile. The file
+     * {@code node-1/last-sync} keeps the age across restarts; after a kill it can be a minute too high. If the system
+     * clock is behind after a boot, the age is too low, but at least the time since the start.
+     *
      * @return empty if the machine has no replica that has synchronized
      */
     Optional<Duration> replicatedDataAge();

@@ -25,6 +25,14 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>A node that has stopped restarts once its disk accepts writes. The attempts are 0.1 to 10 seconds apart.
+ *
+ * <p>Host names are resolved on at most 8 background threads. While the name server fails, the last answer since the
+ * start is used.
+ *
+ * <p>A machine never calls {@code System.gc()}. Before it rejects an allocation, it can wait up to 1.5 seconds for the
+ * collector. If that wait does not help, it does not wait again for 15 seconds.
+ *
  * @since 0.1.0
  */
 public final class EdgeRedis implements AutoCloseable {
@@ -81,6 +89,9 @@ public final class EdgeRedis implements AutoCloseable {
      * failure or a kill an existing {@code file} is unchanged, but a kill leaves the temporary file. The backup waits
      * for a running AOF rewrite or save, and delays the next one.
      *
+     * <p>An existing file keeps its permissions. On the data's volume, a backup leaves free space for the AOF. Any
+     * volume of about the same size counts as the data's, because a container can mount it under another path.
+     *
      * @throws io.clusterjar.ClusterjarException if a slot has no master; if the node of a single machine is down or
      *     loading, stops, writes no key for 60 seconds, or is a replica that has no keys and is not in sync; if a restore
      *     has not finished; or if the thread is interrupted
@@ -97,6 +108,9 @@ public final class EdgeRedis implements AutoCloseable {
      * server loads it. They are written as commands to a file whose name ends in {@code .commands}, such as {@code
      * shop.rdb.commands}. Replay it after the load with {@code redis-cli < shop.rdb.commands}. It is empty if there are
      * none, and is replaced just before the RDB. Every node needs room for its snapshot in its directory.
+     *
+     * <p>A replayed rule starts with the next sample, so its open bucket lacks the earlier ones. The backup loads each
+     * series that has a rule, and fails if that takes over a quarter of the caller's heap.
      *
      * @since 0.1.0
      */
@@ -143,6 +157,13 @@ public final class EdgeRedis implements AutoCloseable {
      * call has failed. Call it again to wait for the end. The new machine gets the functions, cached scripts, Search
      * indexes and ACL users of the cluster.
      *
+     * <p>At most 1,000 scripts are copied. Slots move in batches of about 2,000 keys or 4 MB, but at least one slot.
+     * Commands for a batch wait for up to 1.5 seconds, and then get {@code TRYAGAIN}.
+     *
+     * <p>A machine with a copy of both shards holds a moving slot twice. A slot of more than 4 MB therefore moves only
+     * if it fits, with the existing data, into 70% of each receiving machine's heap. A module's value moves in one
+     * piece, and may take a tenth of that heap. If a slot does not fit, other slots move instead.
+     *
      * @param peer the machine's {@code host:port}
      * @throws io.clusterjar.ClusterjarException if a machine is unreachable, or a stage takes over two minutes
      * @throws IllegalStateException if this machine has no peers
@@ -155,6 +176,10 @@ public final class EdgeRedis implements AutoCloseable {
      * Moves the slots and replicas of a machine to the others, and makes the cluster forget it. The machine can be this
      * one, or one that is down and whose masters have failed over. Afterwards, stop it and take it off the peers. The
      * conditions of {@link #addMachine} apply.
+     *
+     * <p>If a slot is too large to move, the call empties another shard, or fails before anything changes and names the
+     * heap that it needs. If several large slots fit only one by one, the removal pauses, and {@link #health()} names
+     * that heap.
      */
     public void removeMachine(String peer) {
         member("removeMachine").resize(peer, false);

@@ -89,6 +89,8 @@ public final class EdgeRedisBuilder {
      * Sets the addresses to listen on, as Redis' {@code bind} does. The default is {@code 127.0.0.1}. For an address
      * beyond loopback, {@link #start()} requires a password for every enabled user, or client
      * certificates ({@code tls-auth-clients yes}).
+     *
+     * <p>An address that the machine does not have yet is retried every second.
      */
     public EdgeRedisBuilder bind(String... addresses) {
         String joined = String.join(" ", List.of(Objects.requireNonNull(addresses, "addresses")));
@@ -188,6 +190,14 @@ public final class EdgeRedisBuilder {
      * Keeps the values in memory-mapped files, so that the data can be larger than the heap. It needs the artifact
      * {@code clusterjar-chronicle} and its JVM flags. The estimates size the files.
      *
+     * <p>For tests, put the flags in Surefire's {@code argLine}. The manifest of an executable jar can declare them as
+     * {@code Add-Opens: java.base/java.lang java.base/java.lang.reflect java.base/sun.nio.ch} and
+     * {@code Add-Exports: java.base/jdk.internal.ref}.
+     *
+     * <p>On the module path, replace {@code ALL-UNNAMED} with {@code chronicle.map} in the four flags, and add
+     * {@code --add-modules ALL-DEFAULT,ALL-MODULE-PATH}, because Chronicle's jars do not declare the modules that they
+     * need.
+     *
      * @see ChronicleStorage#expecting(long, int)
      */
     public EdgeRedisBuilder chronicle(long entries, int averageBytes) {
@@ -201,6 +211,8 @@ public final class EdgeRedisBuilder {
      * Makes the node a read-only replica of a central server. It serves its last data while the link is down, also
      * after a restart, and reconnects by itself. The first synchronisation replaces any data in the directory. Without
      * this option or {@code replicaof} in a file, the node starts as a master, whatever its last role.
+     *
+     * <p>If the replica cannot load a snapshot, it keeps its data, and {@link EdgeRedis#health()} gives the cause.
      */
     public EdgeRedisBuilder replicaOf(Upstream upstream) {
         this.upstream = Objects.requireNonNull(upstream, "upstream").settings();
@@ -214,6 +226,9 @@ public final class EdgeRedisBuilder {
      *
      * <p>The call can stay in the code. It has no effect if the data was restored from the same path or from a copy of
      * the file, even if the file has since been overwritten or removed. {@code node-1/restored-from} records that.
+     *
+     * <p>After a kill during the restore, the next start has either all of the old data or all of the backup. With
+     * {@link #replicaOf}, the upstream's data replaces the backup once the link is up.
      */
     public EdgeRedisBuilder restoreFrom(Path file) {
         restore = new Restore(directory, Objects.requireNonNull(file, "file"), false);
@@ -232,6 +247,10 @@ public final class EdgeRedisBuilder {
 
     /**
      * Writes a {@linkplain EdgeRedis#backup backup} into a directory at an interval, and deletes all but the newest.
+     *
+     * <p>The first backup is written at the start, and a restart continues the interval. A failure is retried after 30
+     * seconds, and then less often. Old files are deleted at the start and after each good backup, so a restart with a
+     * lower {@code keep} frees space.
      *
      * @param keep the number of backups to keep
      * @since 0.1.0
@@ -267,6 +286,9 @@ public final class EdgeRedisBuilder {
      * Serves {@code /live}, {@code /ready} and Prometheus' {@code /metrics} over HTTP, without TLS or a login. The port
      * is read-only. It opens before the data is loaded, and is independent of {@link #bind}. By default there is none.
      *
+     * <p>The port also serves {@code /health}, and {@code /synced} and {@code /stoppable} for rolling restarts. It
+     * closes a connection after one request or 5 seconds. A 65th connection closes the oldest.
+     *
      * @param host the address to listen on, such as {@code 127.0.0.1}, or {@code 0.0.0.0} for all
      * @since 0.1.0
      */
@@ -279,6 +301,10 @@ public final class EdgeRedisBuilder {
      * Sets whether a shutdown hook closes the machine when the JVM exits. The default is true. Turn it off to finish
      * open requests first, and then call {@link EdgeRedis#close()}. An exit without that call is like a crash.
      *
+     * <p>{@code java.util.logging} closes its handlers as soon as the JVM begins to exit. Later events, such as those
+     * of the handover, therefore go to standard error. Another logging framework receives them until it is stopped.
+     * Listeners always receive them.
+     *
      * @since 0.1.0
      */
     public EdgeRedisBuilder shutdownHook(boolean enabled) {
@@ -288,6 +314,11 @@ public final class EdgeRedisBuilder {
 
     /**
      * Adds an {@link Outbox} that delivers to a stream on a central server.
+     *
+     * <p>The outbox stores the addresses of up to 15 other nodes of a cluster, so it still delivers when
+     * {@code central} is gone, also after a restart. A batch ends at 500 events or 256 KiB, and retries are at most 5
+     * seconds apart. The queue of {@link Outbox#add} has its own node, which listens on loopback with a random
+     * password.
      *
      * @param central a master, or any node of a cluster
      * @param stream the key of the stream. Several machines may share one.
@@ -385,6 +416,8 @@ public final class EdgeRedisBuilder {
      * <p>If the master is replaced, or a reply is not confirmed within 10 seconds, the connection is closed and the
      * outcome is unknown. Reads from replicas, pub/sub, the time at which a key expires, statistics such as {@code
      * DBSIZE}, and a client's own retries are not covered.
+     *
+     * <p>Replies and push messages keep their order. With over 1 MiB held for a connection, its further requests wait.
      *
      * @since 0.1.0
      */

@@ -98,7 +98,12 @@ public final class EdgeSite implements AutoCloseable {
         return index;
     }
 
-    /** Returns the deployment of all nodes, with its network, clock and waits. */
+    /**
+     * Returns the deployment of all nodes, with its network, clock and waits.
+     *
+     * <p>After a write, the cost of advancing the clock grows with the duration. Prefer short TTLs to advancing by
+     * days.
+     */
     public EmbeddedCluster deployment() {
         return deployment;
     }
