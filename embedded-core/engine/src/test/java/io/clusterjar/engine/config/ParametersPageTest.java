@@ -26,8 +26,10 @@ class ParametersPageTest {
 
             ## Supported
 
-            | Name | Type | Default | `CONFIG SET` |
-            |---|---|---|---|
+            `CONFIG SET` cannot change an immutable parameter.
+
+            | Name | Type | Default |
+            |---|---|---|
             """;
     private static final List<ParameterSet> PARAMETERS =
             Arrays.stream(ServerProfile.values()).map(ParameterSet::new).toList();
@@ -52,7 +54,8 @@ class ParametersPageTest {
                 ignored.computeIfAbsent(reason(key, ignoreReason), absent -> new ArrayList<>())
                         .add(name);
             } else {
-                supported.append(row(name + versions(key), type(key.kind()), preset, key.immutable() ? "no" : "yes"));
+                String type = type(key.kind()) + (key.immutable() ? ", immutable" : "");
+                supported.append(row(name + versions(key), type, preset));
             }
         }
         GeneratedPage.check(
