@@ -11,26 +11,160 @@ package io.clusterjar;
  * <p>A module works with every {@link ServerVersion}, and always replies as that of Redis 8 does. Properties and flags
  * name it in any case, such as {@code json}. Later versions may add constants.
  *
+ * <p>The manual lists the limits and the main differences from Redis, and each constant the minor ones. For all
+ * modules, {@code COMMAND INFO} can show a name in another letter case.
+ *
  * @since 0.1.0
  */
 public enum RedisModule {
-    /** The {@code JSON.*} commands, from the artifact {@code io.clusterjar:clusterjar-json}. */
+    /**
+     * The {@code JSON.*} commands, from the artifact {@code io.clusterjar:clusterjar-json}.
+     *
+     * <p>These results differ on purpose, because the Redis build that served as the reference has defects:
+     *
+     * <ul>
+     *   <li>A number parses to the nearest double. Array elements keep their digits, unless {@code FPHA} rounds them.
+     *       Redis reads {@code [300.25,0.5]} back as {@code [300.3,0.5]}.
+     *   <li>A write that fails at one of several matches propagates and announces its earlier changes. Redis keeps them
+     *       silently, so its replicas diverge.
+     *   <li>{@code JSON.MGET} checks the ACL rules for every key, because a user could otherwise read forbidden keys.
+     * </ul>
+     *
+     * <p>Other differences from Redis:
+     *
+     * <ul>
+     *   <li>{@code JSON.GET} with several paths keeps their order. Redis' order is unspecified.
+     *   <li>{@code JSON.DEBUG MEMORY}, {@code MEMORY USAGE} and {@code DEBUG DIGEST} give other values.
+     * </ul>
+     */
     JSON,
     /**
      * The {@code FT.*} commands, from the artifact {@code io.clusterjar:clusterjar-search}. An index on JSON documents
      * also needs {@link #JSON}.
+     *
+     * <p>These results differ on purpose, because the Redis build that served as the reference has defects:
+     *
+     * <ul>
+     *   <li>{@code MOVE}, {@code JSON.CLEAR} and a {@code RENAME} onto a document update the index. Redis keeps stale
+     *       entries.
+     *   <li>{@code FT.INFO} counts no failure for the {@code HDEL} of a last field, and no document with an invalid
+     *       shape. Redis' counters contradict its results.
+     *   <li>{@code FT.CONFIG GET *} lists {@code TIMEOUT} once. Redis' duplicate breaks Jedis.
+     *   <li>A field clause can follow several words in a union. Redis reports a syntax error.
+     *   <li>Every matching alternative of a union scores. Redis omits some, depending on the preceding documents.
+     *   <li>{@code "red red"} needs both words. {@code WITHSUFFIXTRIE} changes no result. Redis matches one word, and
+     *       hides matches in other fields.
+     *   <li>{@code @n+1} is a sum, and {@code substr(@s, 1, -1)} takes the rest. Redis reports a syntax error, and
+     *       drops the last byte.
+     * </ul>
+     *
+     * <p>Other differences from Redis:
+     *
+     * <ul>
+     *   <li>Deleted documents leave scores and {@code FT.TAGVALS} at once, because there is no garbage collection.
+     *   <li>Groups and {@code TOLIST} keep the order of appearance. Among more fragments than {@code FRAGS},
+     *       {@code SUMMARIZE} prefers those with more distinct terms. Redis' order is unspecified.
+     *   <li>{@code FT.INFO} estimates sizes, {@code max_doc_id} can be higher, and {@code used_memory} excludes
+     *       indexes.
+     *   <li>{@code FT.PROFILE} measures only the total time, has its own counters, and always acts as with
+     *       {@code LIMITED}.
+     *   <li>{@code BM25STD.NORM} divides by the best score of all shards. Redis' manual describes one scale.
+     *   <li>{@code FT.ALIASLIST} exists and accepts an alias. {@code SVS-VAMANA} accepts {@code TRAINING_THRESHOLD} and
+     *       {@code REDUCE} with any compression. Redis 8.8 refuses these.
+     *   <li>{@code FT.DEL} deletes the key, even without {@code DD} and even if it is not indexed. It needs write
+     *       access to the key.
+     *   <li>{@code INFO commandstats} counts a command once, on the node of its client, and its work on each shard as
+     *       {@code _shard.read} or {@code _shard.write}.
+     * </ul>
+     *
+     * <p>{@code FT.HYBRID} follows Redis' manual and the assertions of the tests of redis-py, Jedis and Lettuce. Tags
+     * add nothing to its text score. {@code execution_time} comes from the node's clock, and is at least 0.001 ms.
+     * {@code SORTBY} does not add its fields to the rows: name them in {@code LOAD}.
+     *
+     * <p>{@code FT.HYBRID ... WITHCURSOR} opens one cursor for each ranking, {@code SEARCH} and {@code VSIM}. Redis
+     * does not document their rows. Here each has up to {@code WINDOW} rows with that ranking's score, after the steps
+     * of the request.
+     *
+     * <p>{@code FT.HYBRID} accepts these requests, although Redis rejects them:
+     *
+     * <ul>
+     *   <li>{@code KNN} without {@code K}, only one of {@code ALPHA} and {@code BETA}, {@code LOAD 0}, and vector
+     *       clauses in {@code SEARCH}
+     *   <li>Steps that read {@code @__score} after a {@code LOAD}, or a ranking's score after {@code LOAD *}
+     * </ul>
      */
     SEARCH,
     /**
      * The {@code BF.*}, {@code CF.*}, {@code CMS.*}, {@code TOPK.*} and {@code TDIGEST.*} commands, from the artifact
      * {@code io.clusterjar:clusterjar-bloom}.
+     *
+     * <p>These results differ on purpose, because the Redis build that served as the reference has defects:
+     *
+     * <ul>
+     *   <li>Every {@code CF.LOADCHUNK} is propagated. Replicas and read-only scripts refuse {@code CF.COMPACT}. Both
+     *       keep replicas equal to their master.
+     *   <li>A t-digest with one value answers queries. A bad increment in {@code TOPK.INCRBY} fails only its item.
+     *       Redis replies {@code nan}, and never completes the reply.
+     *   <li>{@code CMS.MERGE} checks the slot and the ACL rules of its sources, because a user could otherwise read
+     *       forbidden keys.
+     * </ul>
+     *
+     * <p>Other differences from Redis:
+     *
+     * <ul>
+     *   <li>Top-k decay is pseudo-random and derives from the value, so that replicas equal their master. An increment
+     *       above 8 has its expected effect.
+     *   <li>A query does not compress the stored t-digest, because reads must not change the data. Estimates can
+     *       therefore differ slightly, and {@code DUMP} can hold more nodes. The node counters of {@code TDIGEST.INFO}
+     *       can differ on a replica.
+     * </ul>
      */
     BLOOM,
-    /** The {@code TS.*} commands, from the artifact {@code io.clusterjar:clusterjar-timeseries}. */
+    /**
+     * The {@code TS.*} commands, from the artifact {@code io.clusterjar:clusterjar-timeseries}.
+     *
+     * <p>These results differ on purpose, because the Redis build that served as the reference has defects:
+     *
+     * <ul>
+     *   <li>A recomputed {@code countNaN} bucket counts only NaN. {@code LATEST} gives NaN for an open bucket with only
+     *       NaN, except for sums and counts, and repeats no timestamp. Redis counts all samples, and shows
+     *       uninitialised values.
+     *   <li>{@code twa} with {@code EMPTY} and {@code BUCKETTIMESTAMP +} reports every empty bucket.
+     *       {@code ts-encoding} applies to new series. Redis can skip a bucket at the end, and the parameter had no
+     *       effect in the recorded build.
+     * </ul>
+     *
+     * <p>Other differences from Redis:
+     *
+     * <ul>
+     *   <li>{@code memoryUsage} is an estimate, and chunks can end at other samples after late samples or deletions.
+     * </ul>
+     */
     TIMESERIES,
     /**
      * Vector sets, such as {@code VADD} and {@code VSIM}, from the artifact {@code io.clusterjar:clusterjar-vectorset}.
      * Properties and flags name it {@code vectorset}.
+     *
+     * <p>These results differ on purpose, because the Redis build that served as the reference has defects:
+     *
+     * <ul>
+     *   <li>A {@code VADD} that updates an element is propagated. Redis does not propagate it, so its replicas diverge.
+     *   <li>{@code attributes-count} is exact, and {@code SETATTR ""} always means no attributes. Redis miscounts, and
+     *       can then lose the attributes of {@code VADD ... CAS} when it saves.
+     * </ul>
+     *
+     * <p>Other differences from Redis:
+     *
+     * <ul>
+     *   <li>{@code NOTHREAD} and the {@code CAS} of {@code VADD} change nothing. Redis uses other threads.
+     *   <li>Equal scores and NaN can have another order. Scores of long vectors can differ in the last digits of a
+     *       float. Redis' order is unspecified, and its rounding depends on the CPU.
+     *   <li>{@code VLINKS}, {@code DEBUG DIGEST}, {@code MEMORY USAGE}, {@code max-level} and the options in
+     *       {@code INFO modules} give other values, because the graph is deterministic, with at most 64 new links on a
+     *       layer.
+     *   <li>A loaded set takes its {@code vset-uid} at its first {@code VINFO}, and its {@code hnsw-max-node-uid}
+     *       starts at its size, because neither number is stored.
+     * </ul>
      */
     VECTOR_SET,
     /**

@@ -30,6 +30,19 @@ import org.jspecify.annotations.Nullable;
  *     System.out.println(server.consoleUri());
  * }
  * }</pre>
+ *
+ * <p>The server protects the deployment from other web pages:
+ *
+ * <ul>
+ *   <li>{@code Host} must be {@code localhost}, {@code 127.0.0.1}, {@code [::1]}, the configured host or an
+ *       {@linkplain Builder#allowHost allowed name}. This prevents DNS rebinding. A server that listens beyond loopback
+ *       also accepts any IP address. The port is not checked, so port forwarding works.
+ *   <li>An {@code Origin} header must name the same host and port as {@code Host}. There are no CORS headers, so other
+ *       web pages cannot call the API.
+ *   <li>Every response forbids caching and content sniffing. Its content security policy allows only the server's own
+ *       scripts and style sheets, and no inline code.
+ *   <li>The token is compared in constant time.
+ * </ul>
  */
 public final class ControlServer implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";

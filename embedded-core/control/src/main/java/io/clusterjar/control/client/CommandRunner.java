@@ -34,6 +34,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a user's command to a node over a new TCP connection. An in-process call could not be abandoned, and would run a
  * script without pauses. Commands run one at a time.
+ *
+ * <p>A renamed command is judged by its original name, which the API reads with {@code COMMAND INFO}. If that is
+ * disabled, no command is sent. A proxy does not answer it, so there the typed name counts.
+ *
+ * <p>A script runs as the temporary ACL user {@code clusterjar-script}, which has neither {@code @admin} commands nor
+ * {@code MIGRATE}, and with sentinels no channels. If the API cannot create this user, or the target is a proxy, the
+ * script is not sent.
  */
 final class CommandRunner implements SessionState {
     static final int MAX_REPLY_BYTES = 256 << 10;

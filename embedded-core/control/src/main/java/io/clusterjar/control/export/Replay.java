@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 /**
  * Turns a recording into the statements of a test: its actions, the cluster time between them, waits for what happened
  * by itself, and assertions.
+ *
+ * <p>The test freezes the clock, unless the session has delays, resharding, added or removed nodes, or a managed
+ * failover. It has one {@code write(..)} call for each stretch of a continuous writer with the same node and outcome.
  */
 final class Replay {
     /** Shorter gaps are carried over to the next one. */

@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
 /**
  * Decides which writes have the same outcome in every replay. It covers a healthy deployment and its first partition
  * or crash. Any other kind of action ends the analysis.
+ *
+ * <p>The exported test asserts the numbers of these writes. Commands, other faults, {@code maxmemory} and
+ * {@code min-replicas-to-write} turn those assertions off.
  */
 final class WriteOutcomes {
 

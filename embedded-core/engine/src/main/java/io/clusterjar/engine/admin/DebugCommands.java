@@ -27,7 +27,19 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The handlers of the {@code DEBUG} subcommands that client test suites use. */
+/**
+ * The handlers of the {@code DEBUG} subcommands that client test suites use.
+ *
+ * <p>These subcommands differ from Redis:
+ *
+ * <ul>
+ *   <li>{@code OBJECT} reports a fixed memory address.
+ *   <li>{@code LEAK}, {@code QUICKLIST-PACKED-THRESHOLD} and {@code REPLYBUFFER} reply {@code OK} without effect.
+ *   <li>{@code STRUCTSIZE} and {@code STRINGMATCH-TEST} return the constant reply of a 64-bit Redis.
+ *   <li>{@code INTERNAL_SECRET} replies that the secret is missing, also in a cluster, because there are no internal
+ *       connections.
+ * </ul>
+ */
 final class DebugCommands {
     private static final String STRUCT_SIZES =
             "bits:64 robj:16 dictentry:24 sdshdr5:1 sdshdr8:3 sdshdr16:5 sdshdr32:9 sdshdr64:17 ";

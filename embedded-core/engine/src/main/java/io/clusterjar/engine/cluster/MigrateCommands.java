@@ -14,7 +14,12 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** Parses {@code MIGRATE} and passes the request to {@link KeyMigrator}. */
+/**
+ * Parses {@code MIGRATE} and passes the request to {@link KeyMigrator}.
+ *
+ * <p>The timeout of {@code MIGRATE} excludes the source's own work, such as resolving the host name. A target that
+ * loads its classes on a busy machine can still need more than 10 ms for its first {@code RESTORE}.
+ */
 final class MigrateCommands implements CommandGroup {
     private static final long DEFAULT_TIMEOUT_MS = 1000;
 

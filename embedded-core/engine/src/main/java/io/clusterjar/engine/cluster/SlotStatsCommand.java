@@ -18,7 +18,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code CLUSTER SLOT-STATS}, which reports on the slots of this node's shard. An instance handles one call. */
+/**
+ * {@code CLUSTER SLOT-STATS}, which reports on the slots of this node's shard. An instance handles one call.
+ *
+ * <p>{@code network-bytes-out} estimates replication traffic from the size of write requests, and omits script effects
+ * and sharded Pub/Sub deliveries. A replica does not count its master's stream. {@code memory-bytes} is the sum of
+ * {@code MEMORY USAGE}. Redis 8.8 refuses to enable the memory metric at run time; here that works.
+ */
 final class SlotStatsCommand {
 
     private static final int MEMORY_SAMPLES = 5;

@@ -10,6 +10,11 @@ import java.util.Locale;
 /**
  * The {@code REPLCONF} options that Redis 7.2 lacks. A node never offers a second connection for the RDB, so replicas
  * that support one fall back to a normal full resync, and no client is ever an RDB client.
+ *
+ * <p>{@code rdb-channel 1} is refused, and {@code rdb-no-compress} and {@code rdb-no-checksum} do not change the RDB.
+ *
+ * <p>{@code VALKEY_9_1} neither sends nor accepts {@code REPLCONF set-cluster-node-id}. It sends a functions-only RDB
+ * in version 80 to every client.
  */
 final class VersionedReplconf {
     private static final int VERSION_PARTS = 3;

@@ -5,7 +5,12 @@ import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StringValue;
 
-/** The encoding of strings in versions that store the key, and possibly the expiry time, in the value's object. */
+/**
+ * The encoding of strings in versions that store the key, and possibly the expiry time, in the value's object.
+ *
+ * <p>{@code OBJECT ENCODING} derives {@code embstr} or {@code raw} from the current key and TTL in Redis 8.8 and
+ * Valkey. The real result can depend on earlier {@code RENAME}, {@code EXPIRE} and {@code PERSIST} commands.
+ */
 final class StringEncoding {
     /** The observed room for the key and the value together. */
     private static final int ROOM_BYTES = 41;

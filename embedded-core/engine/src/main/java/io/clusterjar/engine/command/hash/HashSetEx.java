@@ -14,7 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One execution of {@code HSETEX}. */
+/**
+ * One execution of {@code HSETEX}.
+ *
+ * <p>If {@code HSETEX} repeats its time option, Valkey propagates only the last one as {@code PXAT}. Here all become
+ * {@code PXAT}.
+ *
+ * <p>If the key of {@code HSETEX} has the name of a condition, such as {@code NX} or {@code FXX}, Valkey propagates the
+ * command without the key. Here the key is propagated.
+ */
 final class HashSetEx {
     private final Call call;
     private final Args args;

@@ -7,7 +7,11 @@ import io.clusterjar.engine.profile.KeyFeature;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.util.Bytes;
 
-/** {@code PFDEBUG} and {@code PFSELFTEST}. */
+/**
+ * {@code PFDEBUG} and {@code PFSELFTEST}.
+ *
+ * <p>{@code PFDEBUG SIMD} has no effect, and sends one reply to an invalid argument instead of two.
+ */
 final class HyperLogLogDebug {
     /** Elements that the self-test adds. It checks the estimate at each power of ten. */
     private static final int TEST_ELEMENTS = 1_000_000;

@@ -11,7 +11,12 @@ import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.util.Bytes;
 
-/** {@code MSETEX numkeys key value [key value ...] [NX | XX] [EX | PX | EXAT | PXAT time | KEEPTTL]}. */
+/**
+ * {@code MSETEX numkeys key value [key value ...] [NX | XX] [EX | PX | EXAT | PXAT time | KEEPTTL]}.
+ *
+ * <p>A request that repeats {@code EX} or {@code PX} is propagated as a valid command. The real servers propagate an
+ * invalid one.
+ */
 final class MsetExCommand {
     private static final int FIRST_KEY = 2;
 

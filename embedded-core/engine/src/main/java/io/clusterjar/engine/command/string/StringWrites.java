@@ -14,7 +14,11 @@ import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StringValue;
 
-/** The {@code SET} family, {@code GETDEL} and {@code GETEX}. */
+/**
+ * The {@code SET} family, {@code GETDEL} and {@code GETEX}.
+ *
+ * <p>{@code SET k v IFEQ get GET} is propagated as a valid command. The real servers propagate an invalid one.
+ */
 final class StringWrites {
     private StringWrites() {}
 

@@ -21,6 +21,9 @@ import java.util.function.LongPredicate;
 /**
  * Writes an RDB to a sink in chunks of about 16 KiB. Call {@link #begin}, then
  * write the functions and each database with its entries, then call {@link #end}. Not thread-safe.
+ *
+ * <p>RDB files of cluster nodes have no per-slot size hints (opcode 0xF4, {@code slot-info}) and no
+ * {@code cluster-asm-task} field. Nodes skip them when reading, 0xF4 also as {@code VALKEY_8_1}.
  */
 public final class RdbWriter implements KeyspaceWriter {
     private static final String LRU_SUFFIX = "-lru";

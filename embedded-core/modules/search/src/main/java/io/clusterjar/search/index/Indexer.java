@@ -14,6 +14,10 @@ import java.util.TreeSet;
  * Keeps one index equal to the keys of a database. A write is indexed at once, unless there is a {@link Backlog}, which
  * the owner works off with {@link #work}. A key or hash field that has expired is left out before the node deletes it,
  * because a replica waits for its master to do so. Used only on the node's thread.
+ *
+ * <p>{@code FT.SYNUPDATE} and {@code FT.ALTER} index only the documents that have a new term or field. They index all
+ * keys the first time after {@code SKIPINITIALSCAN}, or if a new field has {@code INDEXMISSING} or is read by the
+ * index's {@code FILTER}.
  */
 final class Indexer {
     /** With more refreshes waiting, one scan replaces them all. */

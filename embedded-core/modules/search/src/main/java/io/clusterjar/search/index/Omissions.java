@@ -7,7 +7,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The omissions of one index. Each leaves with its document. Used only on the node's thread. */
+/**
+ * The omissions of one index. Each leaves with its document. Used only on the node's thread.
+ *
+ * <p>Besides a query on the field, these requests fail if a part of a document is omitted:
+ *
+ * <ul>
+ *   <li>The value of a {@code SORTABLE} field: sorting or aggregating the document by that field.
+ *   <li>A vector: {@code KNN} on that field, unless its filter excludes the document.
+ *   <li>Tags: {@code FT.TAGVALS}, and the scores of a query on that field.
+ *   <li>Text: corrections of {@code FT.SPELLCHECK}, a phrase whose words the document has, and the scores of words,
+ *       tags and {@code *}.
+ *   <li>A path that the index's {@code FILTER}, score or payload reads: any query that could match the document,
+ *       {@code FT.TAGVALS}, {@code FT.SPELLCHECK}, and scores as for text.
+ * </ul>
+ *
+ * <p>An omitted value is assumed to be valid. If it is also malformed, Redis leaves out the whole document.
+ */
 public final class Omissions {
     private final Postings<Document> documents = new Postings<>();
     private final Postings<Omission> undecided = new Postings<>();

@@ -5,7 +5,13 @@ import io.clusterjar.engine.command.StepBudget;
 import io.clusterjar.search.error.ErrorCode;
 import io.clusterjar.search.error.SearchError;
 
-/** Converts the timeout of a query to steps. One step is about one posting, one row or 16 bytes. */
+/**
+ * Converts the timeout of a query to steps. One step is about one posting, one row or 16 bytes.
+ *
+ * <p>After a timeout, sorting, explaining and loading the partial result can each take as long again. Vector search is
+ * exact, and must not time out where Redis' graph would not. Its distances therefore count only on {@code REDIS_8_8},
+ * against a timeout below 500 ms, and not in {@code FT.AGGREGATE}. Such a result stays complete and gets the warning.
+ */
 public final class Timeouts {
     public static final String ERROR = "Timeout limit was reached";
 

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fails a query if an {@link Omission} could change the scores that the request needs. Omitted words and tags affect
  * other documents too, through the average length and the number of documents that hold a term.
+ *
+ * <p>A request needs the scores if it returns them, or if they could change its order, which a cluster always assumes.
  */
 final class OmittedScoreCheck {
     private record Scored(Document document, Hit hit) {}
