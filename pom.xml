@@ -46,8 +46,6 @@
     <module>embedded-junit5</module>
     <module>embedded-spring</module>
     <module>samples</module>
-    <module>samples/shop</module>
-    <module>samples/billing</module>
   </modules>
 
   <properties>
@@ -487,9 +485,23 @@
         <module>embedded-core/build/test-summary</module>
       </modules>
     </profile>
-    <!-- Adds the tests tagged "slow" or "long". Modules add runs with older libraries under the same name. -->
+    <!-- The benchmarks run the billing sample. -->
+    <profile>
+      <id>benchmarks</id>
+      <modules>
+        <module>samples/billing</module>
+      </modules>
+    </profile>
+    <!-- Adds the tests tagged "slow" or "long", and the samples, which inherit nothing from this POM. Modules add runs
+         with older libraries under the same name. -->
     <profile>
       <id>slow</id>
+      <modules>
+        <module>samples/billing</module>
+        <module>samples/edge-site</module>
+        <module>samples/junit</module>
+        <module>samples/shop</module>
+      </modules>
       <properties>
         <excludedGroups/>
         <test.jit>${test.jit.slow}</test.jit>
@@ -580,6 +592,9 @@
     <!-- Static analysis: compiler warnings, Error Prone, NullAway, formatting and dependency versions. -->
     <profile>
       <id>lint</id>
+      <modules>
+        <module>embedded-core/build/sample-lint</module>
+      </modules>
       <build>
         <plugins>
           <plugin>

@@ -80,6 +80,22 @@
 
   <build>
     <finalName>clusterjar-samples</finalName>
+    <pluginManagement>
+      <plugins>
+        <!-- Also formats the projects in the subdirectories, whose own POMs have no formatter. -->
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <configuration>
+            <java>
+              <includes combine.children="append">
+                <include>*/src/*/java/**/*.java</include>
+              </includes>
+            </java>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

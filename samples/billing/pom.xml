@@ -4,81 +4,53 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- In your project, use spring-boot-starter-parent and omit the versions below. -->
   <parent>
-    <groupId>io.clusterjar</groupId>
-    <artifactId>clusterjar-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <groupId>org.springframework.boot</groupId>
+    <artifactId>spring-boot-starter-parent</artifactId>
+    <version>4.1.1</version>
+    <relativePath/>
   </parent>
 
+  <groupId>io.clusterjar</groupId>
   <artifactId>clusterjar-sample-billing</artifactId>
-  <name>clusterjar-sample-billing</name>
-  <description>A service with six classic bugs, and the simulations that find them. Never deployed.</description>
+  <version>0.1.0-SNAPSHOT</version>
+  <description>A service with six classic bugs, and the simulations that find them.</description>
 
   <properties>
-    <module.name>com.example.billing</module.name>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The versions that Spring Boot manages. -->
-    <h2.version>2.4.240</h2.version>
-    <junit.version>6.0.3</junit.version>
-    <netty.version>4.2.17.Final</netty.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <clusterjar.version>0.1.0-SNAPSHOT</clusterjar.version>
+    <excludedGroups>slow,long</excludedGroups>
+    <!-- Optional: short test runs are faster with these options. -->
+    <test.jvm>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>jakarta.xml.bind</groupId>
-        <artifactId>jakarta.xml.bind-api</artifactId>
-        <version>4.0.5</version>
-      </dependency>
-      <dependency>
-        <groupId>net.bytebuddy</groupId>
-        <artifactId>byte-buddy</artifactId>
-        <version>1.18.8</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jboss.logging</groupId>
-        <artifactId>jboss-logging</artifactId>
-        <version>3.6.3.Final</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
-      <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-jpa</artifactId>
-      <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-redis</artifactId>
-      <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
       <groupId>org.redisson</groupId>
       <artifactId>redisson</artifactId>
-      <version>${redisson.version}</version>
+      <version>4.7.0</version>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <version>${h2.version}</version>
       <scope>runtime</scope>
     </dependency>
 
     <dependency>
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-agent</artifactId>
+      <version>${clusterjar.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -95,8 +67,7 @@
 
   <build>
     <plugins>
-      <!-- Finds the agent's jar within this build. Your project needs only the line in
-           docs/reference/simulated-applications.md. -->
+      <!-- Defines a property with the path of each dependency. Surefire needs that of the agent. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -114,16 +85,22 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{measured} ${test.jvm} ${test.jit} "-javaagent:${io.clusterjar:clusterjar-agent:jar}"</argLine>
-          <!-- This module ends the build, so its two test classes get a core each. -->
-          <forkCount>2</forkCount>
+          <argLine>${test.jvm} "-javaagent:${io.clusterjar:clusterjar-agent:jar}"</argLine>
         </configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- The benchmarks of the samples module run this service with the libraries in target/lib. -->
+    <!-- Optional: adds BugSearchTest, which restores each bug and searches for it, in a second JVM. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <excludedGroups/>
+        <forkCount>2</forkCount>
+      </properties>
+    </profile>
+    <!-- Optional: clusterjar's benchmarks run this service with the libraries in target/lib. -->
     <profile>
       <id>benchmarks</id>
       <build>

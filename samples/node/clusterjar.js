@@ -1,7 +1,15 @@
 // Starts clusterjar.jar and calls its control API. Copy this file into your project.
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
+import {homedir} from 'node:os';
+import {join} from 'node:path';
 import {createInterface} from 'node:readline';
+
+const VERSION = '0.1.0-SNAPSHOT';
+
+/** The path of clusterjar.jar: the variable CLUSTERJAR_JAR, or else the copy that Maven has installed. */
+export const jar = process.env.CLUSTERJAR_JAR
+  ?? join(homedir(), '.m2/repository/io/clusterjar/clusterjar-cli', VERSION, `clusterjar-cli-${VERSION}-all.jar`);
 
 /**
  * @typedef {object} Deployment

@@ -1,11 +1,7 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {fileURLToPath} from 'node:url';
 import {Redis} from 'ioredis';
-import {up} from './clusterjar.js';
-
-const jar = process.env.CLUSTERJAR_JAR
-  ?? fileURLToPath(new URL('../../embedded-core/cli/target/clusterjar.jar', import.meta.url));
+import {jar, up} from './clusterjar.js';
 
 /** Returns a client that connected to the primary endpoint before a planned failover. */
 async function connectAndFailOver(t, options) {

@@ -1,11 +1,7 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {fileURLToPath} from 'node:url';
 import {Cluster} from 'ioredis';
-import {up} from './clusterjar.js';
-
-const jar = process.env.CLUSTERJAR_JAR
-  ?? fileURLToPath(new URL('../../embedded-core/cli/target/clusterjar.jar', import.meta.url));
+import {jar, up} from './clusterjar.js';
 
 test('a split brain loses an acknowledged write', {timeout: 120_000}, async t => {
   const {addresses, call, stop} = await up(jar, '--masters', '3', '--replicas', '1');

@@ -4,55 +4,43 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- In your project, use spring-boot-starter-parent and omit the versions below. -->
   <parent>
-    <groupId>io.clusterjar</groupId>
-    <artifactId>clusterjar-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <groupId>org.springframework.boot</groupId>
+    <artifactId>spring-boot-starter-parent</artifactId>
+    <version>4.1.1</version>
+    <relativePath/>
   </parent>
 
+  <groupId>io.clusterjar</groupId>
   <artifactId>clusterjar-sample-shop</artifactId>
-  <name>clusterjar-sample-shop</name>
-  <description>A Spring Boot service on a Redis Cluster, and its tests. Never deployed.</description>
+  <version>0.1.0-SNAPSHOT</version>
+  <description>A Spring Boot service on a Redis Cluster, and its tests.</description>
 
   <properties>
-    <module.name>com.example.shop</module.name>
-    <!-- Each further JVM would spend several seconds loading Spring. -->
-    <test.forks>1</test.forks>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The versions that Spring Boot manages. -->
-    <junit.version>6.0.3</junit.version>
-    <netty.version>4.2.17.Final</netty.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <kotlin.version>2.3.0</kotlin.version>
-    <spring-boot.older.version>3.5.16</spring-boot.older.version>
-    <spring.older.version>6.2.19</spring.older.version>
+    <clusterjar.version>0.1.0-SNAPSHOT</clusterjar.version>
+    <!-- Optional: short test runs are faster with these options. -->
+    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
-      <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-redis</artifactId>
-      <version>${spring-boot.version}</version>
     </dependency>
 
     <dependency>
       <groupId>io.clusterjar</groupId>
       <artifactId>clusterjar-spring</artifactId>
+      <version>${clusterjar.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
-      <version>${spring-boot.version}</version>
       <scope>test</scope>
       <exclusions>
         <!-- Unused, and its self-attaching agent causes a JVM warning. -->
@@ -64,33 +52,19 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-    </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Short test runs are faster without the C2 compiler. -->
-          <argLine>@{measured} ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
-    <!-- Adds the Kotlin test, whose compiler is slow to start, and a second run with the older Spring Boot. -->
+    <!-- Optional: adds the Kotlin test, whose compiler is slow to start, and a second run with Spring Boot 3. -->
     <profile>
       <id>slow</id>
+      <properties>
+        <kotlin.version>2.3.0</kotlin.version>
+        <spring-boot.older.version>3.5.16</spring-boot.older.version>
+        <spring.older.version>6.2.19</spring.older.version>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>org.jetbrains.kotlin</groupId>
           <artifactId>kotlin-stdlib</artifactId>
-          <version>${kotlin.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>
@@ -99,17 +73,16 @@
           <plugin>
             <groupId>org.jetbrains.kotlin</groupId>
             <artifactId>kotlin-maven-plugin</artifactId>
-            <version>${kotlin.version}</version>
             <executions>
+              <execution>
+                <id>compile</id>
+                <phase>none</phase>
+              </execution>
               <!-- Compiled after the Java tests, which it depends on. -->
               <execution>
-                <id>kotlin-tests</id>
+                <id>test-compile</id>
                 <phase>process-test-classes</phase>
-                <goals>
-                  <goal>test-compile</goal>
-                </goals>
                 <configuration>
-                  <jvmTarget>${maven.compiler.release}</jvmTarget>
                   <useDaemon>false</useDaemon>
                   <sourceDirs>
                     <sourceDir>src/test/kotlin</sourceDir>

@@ -12,14 +12,12 @@ import io.clusterjar.simulation.Run;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.springframework.web.client.RestClientException;
 
 /**
  * The six business rules, each through HTTP and under the fault mix for applications. To restore a bug, set its {@code
  * billing.fix} property to false. {@code -Dclusterjar.seed=1..200} runs more seeds.
  */
-@Tag("slow")
 class BillingTest {
     /** Longer than Lettuce's longest reconnect delay of 30s, after which it still sends buffered commands. */
     private static final Duration CLIENT_RECOVERY = Duration.ofMinutes(1);

@@ -61,8 +61,8 @@ public final class OmittedTests {
 
     private static Optional<String> excludedTiers(String tags) {
         if (tags.contains("slow")) {
-            return Optional.of("Left out the slow tests: more seeds, large data, process kills, older libraries and"
-                    + " the browser. To include them, add -Pslow -DexcludedGroups=long");
+            return Optional.of("Left out the slow tests: more seeds, large data, process kills, older libraries,"
+                    + " the browser and the samples. To include them, add -Pslow -DexcludedGroups=long");
         }
         if (tags.contains("long")) {
             return Optional.of("Left out the longest tests. To include them, use -Pslow without -DexcludedGroups");

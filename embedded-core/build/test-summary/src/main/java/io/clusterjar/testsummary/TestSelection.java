@@ -30,13 +30,19 @@ import org.xml.sax.SAXException;
 public final class TestSelection {
     /** Files that are no input of the build. Tests can read them. */
     private static final Pattern PROSE =
-            Pattern.compile("[^/]+\\.md|docs/.*|\\.github/.*|\\.editorconfig|\\.gitignore");
+            Pattern.compile("([^/]+|samples/.*)\\.md|docs/.*|\\.github/.*|\\.editorconfig|\\.gitignore");
 
     private static final String MANUAL_TEST = "io/clusterjar/docs/ManualTest.java";
 
     /** The architecture and compatibility tests, which read the sources or classes of other modules. */
     private static final Pattern GLOBAL_TESTS =
             Pattern.compile("io/clusterjar/(architecture|compatibility)/.*|.*/Released\\w+\\.java");
+
+    /** The projects in this directory are in the reactor only with the slow tests, so they are no dependants. */
+    private static final String SAMPLES = "samples/";
+
+    /** This module has no tests. It checks the sources of those projects. */
+    private static final String SAMPLE_LINT = "embedded-core/build/sample-lint/";
 
     private static final String NODE_SAMPLE = "samples/node/";
 
@@ -157,6 +163,9 @@ public final class TestSelection {
             return;
         }
         changed.add(module.get());
+        if (module.get().startsWith(SAMPLES)) {
+            addPath(SAMPLE_LINT);
+        }
         if (!path.startsWith(module.get() + "/src/test/")) {
             changedMain.add(module.get());
         }
@@ -178,6 +187,7 @@ public final class TestSelection {
             }
         }
         dependants.removeAll(changed);
+        dependants.removeIf(directory -> directory.startsWith(SAMPLES));
     }
 
     private boolean isIn(Set<String> directories, Dependency dependency) {

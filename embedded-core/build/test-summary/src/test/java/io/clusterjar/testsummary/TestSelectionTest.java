@@ -98,6 +98,22 @@ class TestSelectionTest {
         assertThat(select("samples/node/cart.js")).contains("changed: embedded-core/cli");
     }
 
+    @Test
+    void shouldSelectASampleAndItsLintOnlyWhenItsOwnCodeChanges() throws IOException {
+        write("pom.xml", """
+                <project><packaging>pom</packaging>
+                  <modules><module>core</module><module>samples/shop</module>
+                    <module>embedded-core/build/sample-lint</module></modules>
+                </project>""");
+        module("samples/shop", dependency("core", ""));
+        module("embedded-core/build/sample-lint", "");
+
+        assertThat(select("samples/shop/src/test/java/x/OwnTest.java"))
+                .contains("changed: embedded-core/build/sample-lint,samples/shop");
+        assertThat(select("core/src/main/java/A.java")).contains("dependants: ");
+        assertThat(select("samples/shop/README.md")).contains("changed: ");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"pom.xml", ".ci/run", ".mvn/jvm.config", "unknown/file.md", "core-2/A.java"})
     void shouldSelectEverythingWhenAFileBelongsToNoModule(String file) throws IOException {

@@ -39,7 +39,10 @@ class NodeTestsIT {
 
     @Test
     void shouldReproduceItsIncidentsWhenTheNodeSampleRuns() throws Exception {
-        assertThat(npmTest(Repository.ROOT.resolve("samples/node"), Map.of())).contains("pass 3", "fail 0");
+        Path jar = Repository.ROOT.resolve("embedded-core/cli/target/clusterjar.jar");
+
+        assertThat(npmTest(Repository.ROOT.resolve("samples/node"), Map.of("CLUSTERJAR_JAR", jar.toString())))
+                .contains("pass 3", "fail 0");
     }
 
     private String npmTest(Path project, Map<String, String> environment) throws Exception {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -133,6 +134,23 @@ class DependentModulesArchitectureTest {
         allowed.addAll(OTHER_PACKAGES.get(module));
 
         assertThat(lines.stream().filter(line -> usesOtherPackage(line, allowed) && !opensTheOutbox(line)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"billing", "edge-site", "junit", "shop"})
+    void shouldUseOnlyPublicApiWhenASampleIsForCopying(String sample) throws IOException {
+        Set<String> allowed = union(API_PACKAGES, Set.of(".agent", ".edge", ".junit5", ".spring"));
+        List<Line> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(PublishedModules.CHECKOUT.resolve("samples/" + sample + "/src"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.readAllLines(file).forEach(line -> lines.add(new Line(file, line)));
+            }
+        }
+
+        assertThat(lines)
+                .isNotEmpty()
+                .filteredOn(line -> usesOtherPackage(line, allowed))
                 .isEmpty();
     }
 

@@ -117,6 +117,7 @@ final class PublishedModules {
             for (Path pom : poms.toList()) {
                 Path directory = pom.getParent();
                 if (Files.isDirectory(directory.resolve(SOURCES))
+                        && !directory.startsWith(CHECKOUT.resolve("samples"))
                         && !Files.readString(pom).contains("<maven.deploy.skip>true<")) {
                     directories.put(directory.getFileName().toString(), directory);
                 }

@@ -112,7 +112,8 @@ class PublishedArtifactsTest {
         Pom pom = Pom.of(module);
         if (pom.text("packaging").equals("pom")) {
             pom.modules().forEach(child -> addPublished(module + "/" + child, poms));
-        } else if (!pom.property("maven.deploy.skip").equals("true")) {
+        } else if (!module.startsWith("./samples/")
+                && !pom.property("maven.deploy.skip").equals("true")) {
             poms.put(pom.text("artifactId"), pom);
         }
     }

@@ -61,7 +61,11 @@ class ManualTest {
 
     static Stream<String> pages() {
         Pattern selected = Pattern.compile(System.getProperty("clusterjar.test.pages", ""));
-        return Stream.concat(files(ROOT, 1, ".md"), files(ROOT.resolve("docs"), 3, ".md"))
+        return Stream.of(
+                        files(ROOT, 1, ".md"),
+                        files(ROOT.resolve("docs"), 3, ".md"),
+                        files(ROOT.resolve("samples"), 2, ".md"))
+                .flatMap(pages -> pages)
                 .map(page -> ROOT.relativize(page).toString())
                 .filter(selected.asPredicate());
     }

@@ -66,7 +66,7 @@ public final class EdgeOptions {
         add("name", TEXT, "name", "Name in logs and meters.", (b, v) -> b.name(v.text()));
         add("bind", WORDS, "bind", "Addresses to listen on.", (b, v) -> b.bind(v.words()));
         add("port", NUMBER, "port", "Port for clients.", (b, v) -> b.port(v.as(INT)));
-        add("http", ADDRESS, "http", "Address that serves /live, /ready and /metrics.", EdgeOptions::setHttp);
+        add("http", ADDRESS, "http", "Address for health probes and /metrics.", EdgeOptions::setHttp);
         add("version", TEXT, "version", "Server to emulate, such as valkey-9.1.", (b, v) -> b.version(v.as(VERSION)));
         add(
                 "modules",
