@@ -64,6 +64,7 @@ class TemporaryMemoryTest {
         node.run("SETRANGE long 0 \"HYLL\\x01\"");
         for (String request :
                 new String[] {"SORT l BY *", "SORT l BY x GET *", "SORT l BY x GET * STORE d", "PFADD long a"}) {
+            assertThat(node.run(request)).startsWith("-OOM"); // loads the classes, which also allocates
             long bytes = Allocated.bytes(() -> assertThat(node.run(request)).startsWith("-OOM"));
             assertThat(bytes).as(request).isLessThan(LIMIT_BYTES);
         }
@@ -85,6 +86,7 @@ class TemporaryMemoryTest {
             node.run("HSET h f" + i + " " + "x".repeat(LIMIT_BYTES / 2));
         }
         byte[][] args = RespText.splitArgs(request);
+        node.run(args); // loads the classes, which also allocates
         assertThat(Allocated.bytes(() -> node.run(args))).isLessThan(LIMIT_BYTES / 3);
     }
 
