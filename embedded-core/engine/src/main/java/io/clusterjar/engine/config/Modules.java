@@ -19,8 +19,4 @@ public final class Modules {
     public static boolean hasParameter(String name) {
         return name.contains(".") || KnownModule.ofParameter(name) != null;
     }
-
-    public static boolean hasAclCategory(String name) {
-        return KnownModule.ofAclCategory(name) != null;
-    }
 }

@@ -33,7 +33,7 @@ final class SyncSnapshots {
     void deleteTempFiles() {
         for (String name : disk.list()) {
             if (name.startsWith(FILE_PREFIX)) {
-                disk.delete(name);
+                disk.deleteTemporary(name);
             }
         }
     }

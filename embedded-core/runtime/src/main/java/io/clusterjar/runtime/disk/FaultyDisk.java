@@ -4,8 +4,12 @@ import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.disk.OffHeapConfig;
 import io.clusterjar.engine.port.disk.Volume;
+import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.engine.util.SafeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * one field read. Used by one thread at a time, or at a safepoint.
  */
 public final class FaultyDisk implements Disk {
+    private static final Logger LOG = LazyLogger.of(FaultyDisk.class);
+
     private final Disk disk;
     /** The files that the running process has open. */
     private final Set<AutoCloseable> openFiles = new LinkedHashSet<>();
@@ -173,6 +179,15 @@ public final class FaultyDisk implements Disk {
     @Override
     public void delete(String name) {
         disk.delete(name);
+    }
+
+    @Override
+    public void deleteTemporary(String name) {
+        try {
+            disk.delete(name);
+        } catch (UncheckedIOException e) {
+            SafeLog.log(LOG, Level.WARNING, path() + ": cannot delete the temporary file " + name, e);
+        }
     }
 
     @Override

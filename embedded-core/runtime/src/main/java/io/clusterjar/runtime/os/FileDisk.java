@@ -123,11 +123,6 @@ public final class FileDisk implements Disk {
         replace(target, content, sync, FilePlatform.SYSTEM);
     }
 
-    /** Opens a file that belongs to no node. */
-    public static ByteSource openSource(Path file) throws IOException {
-        return new FileSource(file.toString(), new RandomAccessFile(file.toFile(), "r"));
-    }
-
     /** Makes the renames in a directory durable. A directory that may be written but not read cannot be synced. */
     public static void syncDirectory(Path directory) throws IOException {
         if (Files.isReadable(directory)) {

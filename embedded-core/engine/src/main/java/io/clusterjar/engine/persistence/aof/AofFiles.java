@@ -166,7 +166,7 @@ final class AofFiles {
 
     /** Deletes the temporary base of a failed or interrupted rewrite. */
     void removeTemporary() {
-        disk.delete(tempBaseName());
+        disk.deleteTemporary(tempBaseName());
     }
 
     /**

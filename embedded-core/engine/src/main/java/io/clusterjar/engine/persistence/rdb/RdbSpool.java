@@ -91,7 +91,7 @@ public final class RdbSpool implements RdbSink, AutoCloseable {
     /** Deletes the file after the last reader has closed, because some operating systems cannot delete an open file. */
     private void removeFile() {
         if (file != null && closed && (readers == 0 || disk.isInMemory())) {
-            disk.delete(name);
+            disk.deleteTemporary(name);
         }
     }
 

@@ -64,7 +64,7 @@ final class TempRdbFile {
     /** Deletes the temporary files of a process that ended during a save. */
     static void deleteLeftovers(Disk disk) {
         for (Kind kind : Kind.values()) {
-            disk.delete(kind.fileName);
+            disk.deleteTemporary(kind.fileName);
         }
     }
 
@@ -91,6 +91,6 @@ final class TempRdbFile {
 
     void discard() {
         file.close();
-        disk.delete(kind.fileName);
+        disk.deleteTemporary(kind.fileName);
     }
 }

@@ -83,6 +83,14 @@ public interface Disk extends AutoCloseable {
     void delete(String name);
 
     /**
+     * Deletes a temporary file if it exists. A node's disk only logs a failure: the node works with the file in place,
+     * and deletes it at its next start.
+     */
+    default void deleteTemporary(String name) {
+        delete(name);
+    }
+
+    /**
      * Like {@link #delete}, but defers the slow part.
      *
      * @return a task that makes the deletion durable and frees the space; run it once, on any thread
