@@ -51,7 +51,7 @@
   <properties>
     <!-- Time limit for all tests of a module. Raise it for longer randomised runs. -->
     <test.timeout.seconds>3600</test.timeout.seconds>
-    <!-- The number of JVMs that run the test classes of a module. -->
+    <!-- The number of JVMs that run the test classes of a module. Small modules set 1, which saves a warm-up. -->
     <test.forks>2</test.forks>
     <!-- The heap is fixed, because nodes derive their memory limits from it, and its default depends on the machine. -->
     <test.jvm>-ea -Xmx2g -XX:+UseSerialGC ${test.options}</test.jvm>
@@ -471,8 +471,7 @@
   </build>
 
   <profiles>
-    <!-- Ends a test run with the compatibility checks and a summary of the omitted tests. Modules of a profile
-         come last in the reactor. -->
+    <!-- Ends a test run with a summary of the omitted tests. -->
     <profile>
       <id>test-summary</id>
       <activation>
@@ -481,7 +480,6 @@
         </property>
       </activation>
       <modules>
-        <module>embedded-core/tests/compatibility</module>
         <module>embedded-core/build/test-summary</module>
       </modules>
     </profile>

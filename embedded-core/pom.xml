@@ -71,9 +71,11 @@
       <modules>
         <module>tests/support</module>
         <module>tests/integration</module>
-        <module>tests/agent-library</module>
-        <module>tests/agent-database</module>
+        <!-- These four end the build, and start in this order: the longest first. -->
+        <module>tests/compatibility</module>
         <module>tests/agent-web</module>
+        <module>tests/agent-database</module>
+        <module>tests/agent-library</module>
       </modules>
     </profile>
     <profile>

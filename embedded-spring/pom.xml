@@ -17,8 +17,8 @@
   <properties>
     <!-- An automatic module: two jars of Spring Boot's test starter contain org.json, which the module path rejects. -->
     <module.name>io.clusterjar.spring</module.name>
-    <!-- Each further JVM would spend several seconds loading Spring. -->
-    <test.forks.spring>1</test.forks.spring>
+    <!-- CI overrides this, because the module is on its longest chain. -->
+    <test.forks.spring>${test.forks}</test.forks.spring>
     <!-- Spring Boot 4 tests run on JUnit 6. -->
     <junit.version>6.0.3</junit.version>
     <!-- The previous major version. All tests that do not need Spring Boot 4 beans also run with it. -->

@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.clusterjar.samples</module.name>
+    <test.forks>1</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

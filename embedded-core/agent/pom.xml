@@ -17,8 +17,8 @@
   <properties>
     <!-- An automatic module: the agent runs on the class path. -->
     <module.name>io.clusterjar.agent</module.name>
-    <!-- Each further JVM would spend several seconds loading Spring. -->
-    <test.forks.agent>1</test.forks.agent>
+    <!-- CI overrides this, because the module is on its longest chain. -->
+    <test.forks.agent>${test.forks}</test.forks.agent>
     <!-- Spring Boot 4 tests run on JUnit 6. -->
     <junit.version>6.0.3</junit.version>
     <!-- The previous major version of Lettuce, which uses Netty 4.1. -->

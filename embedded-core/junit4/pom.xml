@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.clusterjar.junit4</module.name>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
 
   <properties>
     <module.name>io.clusterjar.modules</module.name>
+    <test.forks>1</test.forks>
     <checkout.directory>${project.basedir}/../../..</checkout.directory>
     <!-- There is no public API, so the Javadoc jar contains the architecture page instead. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -14,6 +14,7 @@ import io.clusterjar.junit5.RedisStandalone;
 import io.clusterjar.junit5.Replica;
 import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.MultipleFailuresError;
 
@@ -67,6 +68,7 @@ class ClusterAssertionsTest {
         assertThat(to).isClusterDown().hasKey(KEY).doesNotHaveKey(odd).doesNotHaveKey("other");
     }
 
+    @Tag("slow")
     @Test
     @RedisCluster(masters = 1)
     void shouldFailWhenNoNodeIsRunning(EmbeddedCluster cluster) {

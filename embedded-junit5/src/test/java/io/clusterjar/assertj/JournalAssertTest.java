@@ -18,6 +18,7 @@ import io.clusterjar.junit5.View;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -162,6 +163,7 @@ class JournalAssertTest {
                 .withMessageContaining("it dropped the first");
     }
 
+    @Tag("slow")
     @Test
     void shouldCollectFailuresWhenSoft(Journal journal, RedisClusterClient jedis) {
         jedis.get(KEY);

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -62,6 +63,7 @@ class SimulationPagesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReportWhatThePageShowsWhenTheFailingSeedIsShrunk() throws IOException {
         String message = EngineTestKit.engine("junit-jupiter")

@@ -9,6 +9,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.junit5.Master;
 import io.clusterjar.junit5.RedisCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -34,6 +35,7 @@ class StreamFaultsGuideTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldTimeOutWhenTheConnectionWasIdle(EmbeddedCluster cluster, @Master("cart:42") ClusterNode master) {
         try (Jedis pooled = new Jedis(master.host(), master.port(), 1_000)) {

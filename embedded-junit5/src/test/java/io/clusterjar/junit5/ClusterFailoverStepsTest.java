@@ -42,6 +42,7 @@ class ClusterFailoverStepsTest {
         master = cluster.masterOf(KEY);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void shouldReadWithLettuceWhenItRefreshedDuring(Step step, RedisClusterClient client) {

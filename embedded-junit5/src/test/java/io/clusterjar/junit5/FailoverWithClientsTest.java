@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
@@ -81,6 +82,7 @@ class FailoverWithClientsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldRecoverWithRedissonWhenMasterCrashes(
             EmbeddedCluster cluster, @Master("k") ClusterNode old, RedissonClient redisson) {
@@ -94,6 +96,7 @@ class FailoverWithClientsTest {
         });
     }
 
+    @Tag("slow")
     @Test
     void shouldCutOffOnlyTheClientOnTheOtherSide(
             EmbeddedCluster cluster,

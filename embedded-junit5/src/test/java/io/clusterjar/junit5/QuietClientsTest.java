@@ -14,6 +14,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lettuce logs more than the other clients, but must log nothing in a healthy run. */
@@ -68,6 +69,7 @@ class QuietClientsTest {
         public void close() {}
     }
 
+    @Tag("slow")
     @Test
     void shouldLogNothingWhenClientsClose() throws Exception {
         Logger logger = Logger.getLogger("io.lettuce");

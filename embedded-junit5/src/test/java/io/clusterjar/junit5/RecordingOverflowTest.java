@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecordingOverflowTest {
@@ -27,6 +28,7 @@ class RecordingOverflowTest {
     private static final int FIELD_BYTES = 8;
     private static final int MAP_ENTRY_BYTES = 48;
 
+    @Tag("slow")
     @Test
     void shouldStayBoundedAndReportTheGapWhenTheRecordingOverflows() throws IllegalAccessException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().recordRequests(true).startStepped(1);

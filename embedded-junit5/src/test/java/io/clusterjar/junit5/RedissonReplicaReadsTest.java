@@ -28,6 +28,7 @@ class RedissonReplicaReadsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReadItsOwnWritesWhenAMasterHasAReplica() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start()) {

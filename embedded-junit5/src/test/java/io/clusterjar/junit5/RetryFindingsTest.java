@@ -264,6 +264,7 @@ class RetryFindingsTest {
         assertThat(findings(redis)).containsExactly(headings.split("; ", -1));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0, 1 command was", "60, 2 commands were"})
     @RedisStandalone

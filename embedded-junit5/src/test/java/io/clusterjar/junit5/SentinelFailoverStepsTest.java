@@ -52,6 +52,7 @@ class SentinelFailoverStepsTest {
         master = redis.masterNamed(NAME);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void shouldReadWithLettuceWhenItReconnectedDuring(Step step, StatefulRedisConnection<String, String> lettuce) {

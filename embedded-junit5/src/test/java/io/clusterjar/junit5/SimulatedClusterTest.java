@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.TestExecutionResult;
@@ -316,6 +317,7 @@ class SimulatedClusterTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReportTheStackWhenATestTimesOut() {
         Throwable failure = failure(run(StuckCase.class));

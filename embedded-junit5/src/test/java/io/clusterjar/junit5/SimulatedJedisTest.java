@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -330,6 +331,7 @@ class SimulatedJedisTest {
         }
     }
 
+    @Tag("slow")
     @Test
     @SuppressWarnings("deprecation")
     void shouldServeTheOlderClusterClientToo() {

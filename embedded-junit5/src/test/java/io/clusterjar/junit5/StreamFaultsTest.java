@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -127,6 +128,7 @@ class StreamFaultsTest {
         assertThat(List.of(read(first, 2), read(second, 2))).containsExactlyInAnyOrder(":1", ":2");
     }
 
+    @Tag("slow")
     @Test
     @RedisStandalone(tls = true)
     void shouldSliceAndCloseWhenTheClientsUseTls(Network network, RedisCommands<String, String> lettuce, Jedis jedis) {

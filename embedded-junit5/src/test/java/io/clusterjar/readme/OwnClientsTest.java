@@ -41,6 +41,7 @@ class OwnClientsTest {
         assertThat(Files.readString(PAGE)).contains(methods);
     }
 
+    @Tag("slow")
     @Test
     void shouldGetOverAFailoverWithLettuce(EmbeddedCluster cluster, @Master(KEY) ClusterNode master) {
         RedisClusterClient client = OwnClients.lettuce(cluster);

@@ -106,6 +106,7 @@ class AutoConfiguredClientTest {
         ownCluster.close();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "LETTUCE, URL, STANDALONE",

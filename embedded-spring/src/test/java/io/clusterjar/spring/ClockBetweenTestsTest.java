@@ -7,6 +7,7 @@ import io.clusterjar.SentinelNode;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.test.annotation.DirtiesContext;
@@ -20,6 +21,7 @@ class ClockBetweenTestsTest {
     @TestConfiguration(proxyBeanMethods = false)
     static class NoBeans {}
 
+    @Tag("slow")
     @RepeatedTest(2)
     void shouldShowTheJvmTimeWhenAnEarlierTestHasChangedTheClocks(@Autowired EmbeddedSentinel redis) {
         long expiry = Instant.now().plus(Duration.ofMinutes(30)).getEpochSecond();

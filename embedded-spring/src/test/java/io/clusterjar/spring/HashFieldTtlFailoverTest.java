@@ -9,6 +9,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
@@ -22,6 +23,7 @@ import org.springframework.data.redis.core.types.Expiration;
 class HashFieldTtlFailoverTest {
     private static final String KEY = "cart:42";
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldExpireFieldsWhenTheirMasterHasFailedOver(ServerVersion version) {

@@ -10,6 +10,7 @@ import io.clusterjar.edge.Upstream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ class OfflineShopTest {
     @TempDir
     Path directory;
 
+    @Tag("slow")
     @Test
     void shouldSellOfflineAndReportEachSaleOnce() throws InterruptedException {
         try (EmbeddedRedis office = EmbeddedRedis.builder().start()) {

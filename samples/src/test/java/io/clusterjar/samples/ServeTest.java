@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -169,6 +170,7 @@ class ServeTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldRestartACrashedNodeWhenConfigured() throws Exception {
         int port = FreePorts.consecutive(1);

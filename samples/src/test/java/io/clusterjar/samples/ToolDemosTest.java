@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.Timeline;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class ToolDemosTest {
         assertThat(out.text()).containsSubsequence(title, "Verdict: ").doesNotContain("Timeline: ");
     }
 
+    @Tag("slow")
     @Test
     void shouldRunBothSplitBrainsAndWriteThePageToTheReportDirectory() {
         Path page = Timeline.reportDirectory().resolve("split-brain.html").toAbsolutePath();

@@ -40,6 +40,7 @@ class SpringApplicationTest {
         }
     }
 
+    @Tag("slow")
     @SimulatedApplication(value = Shop.class, instances = 2, imports = Fakes.class, seeds = "1")
     void shouldKeepAnOrderWhenItsInstanceIsKilled(Instances shop, Run run) {
         Instance first = shop.get("app-1");

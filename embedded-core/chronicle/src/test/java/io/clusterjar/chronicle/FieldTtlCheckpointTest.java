@@ -8,11 +8,13 @@ import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.ServerVersion;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class FieldTtlCheckpointTest {
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"REDIS_8_8", "VALKEY_9_1"})
     void shouldExpireOffHeapFieldsWhenResumedFromCheckpoint(ServerVersion version, @TempDir Path directory) {

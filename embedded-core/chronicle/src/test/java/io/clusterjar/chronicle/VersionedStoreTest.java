@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,7 @@ class VersionedStoreTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"REDIS_7_4, REDIS_8_8, false", "VALKEY_8_1, VALKEY_9_1, true"})
     void shouldKeepTheDataWhenRestartedAsALaterVersionAndThenAnEarlierOne(

@@ -160,6 +160,7 @@ class EdgeBackupCommandTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldBringTheOldDataBackWhenTheBackupDoesNotFit() {
         try (EdgeRedis source = options("source").start()) {
@@ -222,6 +223,7 @@ class EdgeBackupCommandTest {
         assertThat(file()).doesNotExist();
     }
 
+    @Tag("slow")
     @Test
     void shouldPrintAFailureAsJson() throws Exception {
         Files.writeString(file(), "damaged");

@@ -71,6 +71,7 @@ class EdgeCommandTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldRestoreABackupButNeverOverDataUnlessAsked() throws Exception {
         Path backup = home.resolve("backup.rdb");

@@ -104,6 +104,7 @@ class CertificateRenewalTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReachTheUpstreamServerOnceItsCaAndTheClientCertificateAreReplaced() throws Exception {
         CertificateAuthority other = new CertificateAuthority("old CA");

@@ -10,6 +10,7 @@ import io.clusterjar.RedisErrorException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class ConfirmingClientTest {
     @TempDir
     Path directory;
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldReturnAnErrorOfAnExecutedCommandOnlyWhenItIsConfirmed(boolean confirmReplies) {

@@ -24,6 +24,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -215,6 +216,7 @@ class DamagedDirectoryTest {
         assertThat(received(central.initialMaster())).containsExactly(0, 1, 2, 3);
     }
 
+    @Tag("slow")
     @Test
     void shouldServeWhileTheOutboxCannotStartAndDeliverOnceItCan() throws Exception {
         writeKeyAndEvents();

@@ -83,6 +83,7 @@ class EdgeHealthTest {
                         "INFO shop node-1: is shutting down");
     }
 
+    @Tag("slow")
     @Test
     void shouldStayReadyAndAgeWhileAReplicaIsOffline() throws Exception {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();

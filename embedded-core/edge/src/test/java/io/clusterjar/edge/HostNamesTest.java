@@ -48,6 +48,7 @@ class HostNamesTest {
                 .isEmpty());
     }
 
+    @Tag("slow")
     @Test
     void shouldServeWhileTheUpstreamIsLookedUpAndReconnectWithTheLastAnswer() throws InterruptedException {
         EdgeRedisBuilder options = EdgeRedis.builder(directory);

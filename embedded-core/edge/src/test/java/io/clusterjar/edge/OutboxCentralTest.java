@@ -37,6 +37,7 @@ class OutboxCentralTest {
     @TempDir
     Path directory;
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"BEFORE_COMMAND", "BEFORE_REPLY", "WITHIN_REPLY", "AFTER_REPLY"})
     void shouldDeliverOnceWhenTheConnectionDrops(Moment moment) throws InterruptedException {

@@ -195,6 +195,7 @@ class OutboxTest {
         assertThat(received(master)).isEqualTo(range(0, 3));
     }
 
+    @Tag("slow")
     @Test
     void shouldReportAnAddressUntilItHasAnsweredWhenTheQueueIsEmpty() {
         master.execute("CONFIG", "SET", "requirepass", "secret");

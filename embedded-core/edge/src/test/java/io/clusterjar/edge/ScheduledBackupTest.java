@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class ScheduledBackupTest {
         Files.move(file, file.resolveSibling(file.getFileName().toString().replaceFirst("\\d{8}T\\d{6}Z", time)));
     }
 
+    @Tag("slow")
     @Test
     void shouldContinueTheIntervalAfterARestartAndKeepTheLastFiles() throws Exception {
         Duration interval = Duration.ofHours(6);

@@ -175,6 +175,7 @@ class StatefulSetTest {
         assertThat(ready).isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void shouldNotBecomeReadyWhenTheFirstPodStartsAlone() {
         awaitReason(createPod(0), "the peers resolve to 1 of 3 machines");

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class UpstreamHostNameTest {
         assertThatIllegalArgumentException().isThrownBy(() -> builder.outbox(plain, "events"));
     }
 
+    @Tag("slow")
     @Test
     void shouldReplicateOnlyFromTheNameInTheCertificateWhenItIsChecked() throws Exception {
         try (EmbeddedRedis central =

@@ -55,6 +55,7 @@ class WholeSiteCommandsTest {
         assertThat(client.execute("RANDOMKEY")).isEqualTo("a");
     }
 
+    @Tag("slow")
     @Test
     void shouldScanEveryKeyWhenAMasterIsReplacedMeanwhile() {
         int[] calls = {0};

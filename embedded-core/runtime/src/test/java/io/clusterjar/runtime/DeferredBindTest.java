@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Binds a name that resolves to loopback only later, which is retried like an address that is not assigned. */
@@ -49,6 +50,7 @@ class DeferredBindTest {
                 .isTrue();
     }
 
+    @Tag("slow")
     @Test
     void shouldRetryUntilTheAddressExistsAndItsPortIsFree() throws IOException {
         int port;

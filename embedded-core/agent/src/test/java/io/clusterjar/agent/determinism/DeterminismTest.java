@@ -27,10 +27,23 @@ class DeterminismTest {
     private static final Path RECORDED = Repository.ROOT.resolve("embedded-core/agent/src/test/resources/traces");
     private static final List<Long> SEEDS = List.of(1L, 2L);
 
-    /** The hashes are recorded in the opposite order, so each seed meets both cold and warm classes. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"JEDIS", "LETTUCE"})
     void shouldRepeatTheRecordedTraces(Stack stack) throws Exception {
+        assertRecordedTraces(stack);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource(
+            names = {"JEDIS", "LETTUCE"},
+            mode = EnumSource.Mode.EXCLUDE)
+    void shouldRepeatTheRecordedTracesWhenTheStackIsSlowToLoad(Stack stack) throws Exception {
+        assertRecordedTraces(stack);
+    }
+
+    /** The hashes are recorded in the opposite order, so each seed meets both cold and warm classes. */
+    private static void assertRecordedTraces(Stack stack) throws Exception {
         Path file = RECORDED.resolve(stack.name().toLowerCase(Locale.ROOT) + ".txt");
         if (Boolean.getBoolean("clusterjar.test.write")) {
             Files.writeString(file, String.join("\n", lines(stack.simulation(), SEEDS, 1)) + "\n");

@@ -15,6 +15,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -73,6 +74,7 @@ class BlockingCallTest {
         assertThatThrownBy(failing::result).isSameAs(checked);
     }
 
+    @Tag("slow")
     @Test
     void shouldTimeOutWhenTheCallNeverReturns() {
         BlockingCall<Object> call =

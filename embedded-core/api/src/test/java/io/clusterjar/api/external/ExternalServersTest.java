@@ -26,6 +26,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -205,6 +206,7 @@ class ExternalServersTest {
     }
 
     /** A node that has not reported its role yet must not be flushed as if it were a master. */
+    @Tag("slow")
     @Test
     void shouldWaitForAReplicaThatIsBusyWhenTheOthersAreEmptied() {
         running.when(command("INFO").on(running.node(3)).first(3)).delay(Duration.ofMillis(400));

@@ -21,6 +21,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -79,6 +80,7 @@ class UnreachableNodesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldAcceptAPendingConnectionWhenHealed() throws Exception {
         Fault cut = redis.network().isolate(redis.initialMaster());
@@ -103,6 +105,7 @@ class UnreachableNodesTest {
         assertAnswers(replica.port());
     }
 
+    @Tag("slow")
     @Test
     void shouldTriggerTheConnectTimeoutOfJedisAndLettuce() {
         RedisURI uri = RedisURI.create("127.0.0.1", redis.port());

@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks in a new JVM that TLS is loaded only on demand and needs no JVM flags. */
@@ -53,6 +54,7 @@ class ColdStartTest {
                 .toList();
     }
 
+    @Tag("slow")
     @Test
     void shouldLoadTlsClassesOnlyOnDemand() throws IOException {
         assertThat(loadedForTls()).isEmpty();

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +43,7 @@ class TimeoutsNeverEndEarlyTest {
         socket.getOutputStream().write((commands + "\r\n").getBytes(StandardCharsets.UTF_8));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -11,6 +11,7 @@ import io.clusterjar.SlotRange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code rebalance()} in real time, where several slots migrate at once. */
@@ -46,6 +47,7 @@ class PipelinedRebalanceTest {
         return String.valueOf(node.execute("CLUSTER", "NODES"));
     }
 
+    @Tag("slow")
     @Test
     void shouldLoseNoWriteWhenAClientWritesMeanwhile() {
         try (EmbeddedCluster cluster = startFilled();

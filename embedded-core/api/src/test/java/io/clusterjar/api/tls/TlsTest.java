@@ -36,6 +36,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class TlsTest {
         assertThat(directory).doesNotExist();
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepRepliesWhileAClientDoesNotRead() throws IOException {
         int requests = 40;

@@ -20,6 +20,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -111,6 +112,7 @@ class ClientRecoveryTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNameEachClientAndContinueWhenARecoveryFailsOrBlocks() {
         CompletableFuture<String> released = new CompletableFuture<>();

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,12 +39,14 @@ class ExecutableJarIT {
                 .doesNotContain("WARNING", "Exception");
     }
 
+    @Tag("slow")
     @Test
     void shouldContainTheModules() throws Exception {
         assertThat(Programs.run(clusterjar("simulate", "--modules", "all", "--seeds", "1"), home))
                 .contains("PASSED");
     }
 
+    @Tag("slow")
     @Test
     void shouldServeTheConsoleAndObeyCommandsWhenItIsUp() throws Exception {
         Path log = home.resolve("up.log");
@@ -68,6 +71,7 @@ class ExecutableJarIT {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldRunAnEdgeMachineUntilItIsTerminated() throws Exception {
         Process edge = clusterjar("edge", "--directory", "data")

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -149,6 +150,7 @@ class DemoRoutesTest {
         assertThat(cluster.findMasterOf("user").orElseThrow().keyCount()).isEqualTo(20);
     }
 
+    @Tag("slow")
     @Test
     void shouldDemoteTheOldMasterWhenSentinelsFailOver() {
         EmbeddedSentinel redis = (EmbeddedSentinel) start("sentinel-failover");

@@ -9,6 +9,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.control.ApiFixture;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FailoverRoutesTest {
@@ -109,6 +110,7 @@ class FailoverRoutesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldUseManagedFailoverWhenEnabled() {
         EmbeddedRedis redis = EmbeddedRedis.builder()

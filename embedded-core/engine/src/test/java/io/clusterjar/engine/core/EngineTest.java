@@ -10,6 +10,7 @@ import io.clusterjar.engine.store.Database;
 import io.clusterjar.testing.RespText;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EngineTest {
@@ -433,6 +434,7 @@ class EngineTest {
         assertThat(clients).extracting(EngineFixture.Client::isOpen).containsExactly(false, false, true, true);
     }
 
+    @Tag("slow")
     @Test
     void shouldSpreadLargeOutputOverSeveralIterations() {
         client.call("SET k " + "x".repeat(1 << 20));

@@ -15,6 +15,7 @@ import io.clusterjar.ServerVersion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class CompactionRulesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldSurviveRestartsWithOffHeapStorage(@TempDir Path directory) {
         ChronicleStorage storage =

@@ -61,6 +61,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -133,6 +134,7 @@ class NullArgumentsTest {
         redis.close();
     }
 
+    @Tag("slow")
     @Test
     void shouldNameTheParameterWhenItIsNull() {
         Collection<String> unchecked = new TreeSet<>();

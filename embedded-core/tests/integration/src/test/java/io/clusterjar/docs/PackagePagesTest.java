@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,7 @@ class PackagePagesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldPassTwentySeeds() {
         Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))

@@ -6,12 +6,14 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps the wall clocks of a site in virtual time. */
 class ClockStepTest {
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(longs = {-3600, 3600})
     void shouldFailOverInTheUsualTimeWhenTheClockStepsAroundACrash(long stepSeconds) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the clients of one master receive, and when. All keys are in the slot of {@code k}. */
@@ -203,6 +204,7 @@ class ConfirmedRepliesTest {
         assertThat(site.health(0).reasons()).singleElement().asString().contains("confirms its replies, but");
     }
 
+    @Tag("slow")
     @Test
     void shouldAddAMachine() {
         start(true, 4);

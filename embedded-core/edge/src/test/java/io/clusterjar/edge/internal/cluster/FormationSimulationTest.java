@@ -33,6 +33,7 @@ class FormationSimulationTest {
 
     private static final int KEYS = 24;
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(longs = {0, 3, 509})
     void shouldConvergeWithoutWipingACopy(long seed) {

@@ -51,6 +51,7 @@ class MembershipSimulationTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldGiveUpTheHandoverAtItsLimitWhenTheReplicaCannotSynchronise() throws InterruptedException {
         try (SimulatedSite site = SimulatedSite.formed(3, 1)) {

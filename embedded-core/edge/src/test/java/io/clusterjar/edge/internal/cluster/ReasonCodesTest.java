@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.CrashMode;
 import io.clusterjar.engine.site.SlotRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The codes that an alert sees when one state hides another. */
 class ReasonCodesTest {
+    @Tag("slow")
     @Test
     void shouldReportAResizeThatWaitsForAMachine() {
         try (ResizedSite run = ResizedSite.growing(3, 1)) {

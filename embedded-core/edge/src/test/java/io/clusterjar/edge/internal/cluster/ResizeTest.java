@@ -175,6 +175,7 @@ class ResizeTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldHideTheRecordFromClientsAndKeepItWhateverTheyFlush() {
         try (ResizedSite run = new ResizedSite(1, 2, 1, 0, builder -> {})) {
@@ -202,6 +203,7 @@ class ResizeTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReplicateTheRecordWhenItsCommandsAreDisabled() {
         try (ResizedSite run = new ResizedSite(1, 3, 2, 1, builder -> builder.config("rename-command", "FUNCTION \"\"")
@@ -219,6 +221,7 @@ class ResizeTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldSplitALargeValueUnlessTheTargetHasAnEarlierVersion(boolean earlier) {

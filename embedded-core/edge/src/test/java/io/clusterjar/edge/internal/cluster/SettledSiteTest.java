@@ -36,6 +36,7 @@ class SettledSiteTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -67,6 +68,7 @@ class SettledSiteTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldReportWhatOnlyAnObservationShowsWhenTheLastHasExpired() {
         try (SimulatedSite site = settled()) {

@@ -152,6 +152,7 @@ class SiteScenariosTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldNameTheRemedyAndServeAfterItWhenOnlyOneOfThreeMachinesIsLeft() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
@@ -175,6 +176,7 @@ class SiteScenariosTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldRefuseToAcceptTheLossOfAMachineThatOthersCanReach() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
@@ -186,6 +188,7 @@ class SiteScenariosTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"full-heap node-4,node-5,node-6", "config node-4 name=maxmemory value=1"})
     void shouldGiveAReasonWhenTheMasterOfAnotherMachineRejectsWrites(String fault) {

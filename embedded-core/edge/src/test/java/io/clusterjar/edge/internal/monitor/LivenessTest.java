@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which failures a thread survives, and which make the machine not live. */
@@ -46,6 +47,7 @@ class LivenessTest {
         assertThat(monitor.health().isReady()).isTrue();
     }
 
+    @Tag("slow")
     @Test
     void shouldShowAThreadThatKeepsFailingAndStillEndItOnClose() throws InterruptedException {
         CountDownLatch retried = new CountDownLatch(2);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MonitorTest {
@@ -85,6 +86,7 @@ class MonitorTest {
         assertThat(CapturedLog.lines()).contains("WARNING shop: dropped 5 events, because a listener is too slow");
     }
 
+    @Tag("slow")
     @Test
     void shouldInterruptAListenerThatBlocksClose() {
         CompletableFuture<Thread> interrupted = new CompletableFuture<>();

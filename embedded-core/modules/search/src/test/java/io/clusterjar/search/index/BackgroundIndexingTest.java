@@ -217,6 +217,7 @@ class BackgroundIndexingTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldCountEachKeyOnceWhenSlotMigratesDuringScan(boolean isAtomic) {

@@ -35,6 +35,7 @@ class DocumentLimitsTest {
         assertThat(run("FT.SEARCH i last@g:{end} NOCONTENT")).isEqualTo(List.of(1L, "large"));
     }
 
+    @Tag("slow")
     @Test
     void shouldFailSortingUntilDocumentPastTheWorkLimitChanges() {
         run("FT.CREATE i SCHEMA"

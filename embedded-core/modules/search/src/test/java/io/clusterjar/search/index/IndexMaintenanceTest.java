@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,6 +197,7 @@ class IndexMaintenanceTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldRestoreDefinitionsWhenValuesAreOffHeap(@TempDir Path directory) {
         try (EmbeddedRedis redis = builder()

@@ -137,6 +137,7 @@ class ApiCheckerTest {
             +final class A {}                     | +class A {}                                | extensible class
             +class A { +void m() {} }             | +class B { +void m() {} } +class A extends B {} | extends p.T.B
             """)
+    @Tag("slow")
     void shouldReportAnAdditionUntilItsLinesAreAdded(String before, String after, String expected) throws IOException {
         try (ApiReader released = new ApiReader(List.of(compile("m1", MODULE, before)));
                 ApiReader current = new ApiReader(List.of(compile("m2", MODULE, after)))) {

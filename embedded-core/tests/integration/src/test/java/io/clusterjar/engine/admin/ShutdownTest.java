@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ class ShutdownTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldWaitForReplicasUnlessAborted() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start();

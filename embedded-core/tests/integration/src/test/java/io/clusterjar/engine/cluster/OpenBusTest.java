@@ -46,6 +46,7 @@ class OpenBusTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldJoinNodesOfTwoClustersThatMeetOverTcp() {
         EmbeddedClusterBuilder builder = EmbeddedCluster.builder().unformed(2).openBus();

@@ -11,6 +11,7 @@ import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import java.time.Duration;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
@@ -48,6 +49,7 @@ class RealClientsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldLetLettuceReadFromReplicasWhenAsked() {
         try (EmbeddedCluster cluster =

@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class UsedMemoryEstimateTest {
         return MemoryWorkload.info(node::execute, field);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void shouldGrowAsInRedisWhenDataIsWritten(MemoryWorkload workload) {

@@ -41,6 +41,7 @@ class ClusterSkippingTest {
         return field(node, "CLUSTER INFO", "cluster_stats_messages_ping_sent");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldShowRecentPongsOfLiveNodesAndTheLastPongOfACrashedNode(boolean skips) {

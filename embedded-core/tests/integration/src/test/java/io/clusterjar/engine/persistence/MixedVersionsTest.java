@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +134,7 @@ class MixedVersionsTest {
         assertThat(info(replica)).contains("master_link_status:up");
     }
 
+    @Tag("slow")
     @Test
     void shouldFailTheFullResyncOfAnOlderReplicaWhenValkey9HasFieldTtls() {
         ClusterNode master = start(VALKEY_9_1);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -28,6 +29,7 @@ class TlsKeyCleanupTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldDeleteKeyFilesOnSigterm(@TempDir Path directory) throws Exception {
         Process jvm =
