@@ -70,6 +70,7 @@ class DiskErrorSweepTest {
                     .config("appendonly", "yes")
                     .config("appendfsync", fsync)
                     .config("rdbcompression", "no")
+                    .config("replica-ignore-disk-write-errors", "yes")
                     .startStepped(1);
             master = redis.initialMaster();
             victim = task == Task.RECEIVE_RESYNC ? redis.node(1) : master;

@@ -10,7 +10,6 @@ import io.clusterjar.engine.store.Database;
 import io.clusterjar.testing.RespText;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EngineTest {
@@ -434,7 +433,6 @@ class EngineTest {
         assertThat(clients).extracting(EngineFixture.Client::isOpen).containsExactly(false, false, true, true);
     }
 
-    @Tag("slow")
     @Test
     void shouldSpreadLargeOutputOverSeveralIterations() {
         client.call("SET k " + "x".repeat(1 << 20));
