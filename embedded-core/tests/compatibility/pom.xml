@@ -17,8 +17,6 @@
 
   <properties>
     <module.name>io.clusterjar.compatibility</module.name>
-    <!-- Each further JVM would import all classes again for the architecture rules. -->
-    <test.forks>1</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -110,6 +111,7 @@ abstract class ClusterClientScenarios {
         assertReads(acknowledged);
     }
 
+    @Tag("slow")
     @Test
     void shouldKeepWritingWhenAMasterIsIsolatedAndRejoins() {
         Map<String, String> acknowledged = write("before", 100);

@@ -33,6 +33,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** The findings for commands that time out or lose their replies. */
+@Tag("slow")
 class RetryFindingsTest {
     private static final String TWICE = "1 command was executed twice";
     private static final String POSSIBLY_LATE = "possibly executed after the client gave up";
@@ -161,7 +162,6 @@ class RetryFindingsTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @EnumSource(Stall.class)
     @RedisStandalone
     void shouldFindLateWritesWhenLettuceTimesOutAndKeepsItsConnection(
@@ -181,7 +181,6 @@ class RetryFindingsTest {
     }
 
     @Test
-    @Tag("slow")
     @RedisStandalone
     void shouldFindLateWritesWhenRedissonRepeatsThemOnOtherConnections(EmbeddedRedis redis, RedissonClient redisson) {
         RAtomicLong counter = redisson.getAtomicLong("n");
@@ -264,7 +263,6 @@ class RetryFindingsTest {
         assertThat(findings(redis)).containsExactly(headings.split("; ", -1));
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0, 1 command was", "60, 2 commands were"})
     @RedisStandalone

@@ -31,6 +31,7 @@ import redis.clients.jedis.RedisSentinelClient;
 @RedisSentinel(
         masters = {"orders", "carts"},
         replicas = 1)
+@Tag("slow")
 class SentinelFailoverStepsTest {
     private static final String NAME = "orders";
     private static final Pattern PROCESSED = Pattern.compile("total_commands_processed:(\\d+)");
@@ -52,7 +53,6 @@ class SentinelFailoverStepsTest {
         master = redis.masterNamed(NAME);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void shouldReadWithLettuceWhenItReconnectedDuring(Step step, StatefulRedisConnection<String, String> lettuce) {
@@ -99,7 +99,6 @@ class SentinelFailoverStepsTest {
         assertThat(throughView.set("k", "pen")).isEqualTo("OK");
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void shouldReadWithRedissonWhenItRefreshedDuring(Step step, RedissonClient redisson) {

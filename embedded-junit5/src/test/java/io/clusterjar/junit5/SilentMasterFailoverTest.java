@@ -19,6 +19,7 @@ import org.redisson.api.RedissonClient;
 import redis.clients.jedis.UnifiedJedis;
 
 /** The failover test of the README, without retries, when the master fails without closing its connections. */
+@Tag("slow")
 class SilentMasterFailoverTest {
     private static final String KEY = "k";
     private static final String NAME = "mymaster";
@@ -51,7 +52,6 @@ class SilentMasterFailoverTest {
         assertThat(lettuce.incr(KEY)).isEqualTo(3);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     @RedisCluster(replicas = 1)
@@ -100,7 +100,6 @@ class SilentMasterFailoverTest {
         assertThat(lettuce.sync().incr(KEY)).isEqualTo(2);
     }
 
-    @Tag("slow")
     @Test
     @RedisCluster(replicas = 1)
     void shouldReadWithRedissonWhenAClusterMasterLostPower(EmbeddedCluster cluster, RedissonClient redisson) {
@@ -109,7 +108,6 @@ class SilentMasterFailoverTest {
         assertThat(redisson.getBucket(KEY).get()).isEqualTo("book");
     }
 
-    @Tag("slow")
     @Test
     @RedisSentinel(replicas = 1)
     void shouldReadWithRedissonWhenASentinelMasterLostPower(EmbeddedSentinel redis, RedissonClient redisson) {

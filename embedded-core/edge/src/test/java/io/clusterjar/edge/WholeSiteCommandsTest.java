@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class WholeSiteCommandsTest {
     private static final List<String> KEYS =
             IntStream.range(0, 90).mapToObj(n -> "order:" + n).toList();
@@ -55,7 +56,6 @@ class WholeSiteCommandsTest {
         assertThat(client.execute("RANDOMKEY")).isEqualTo("a");
     }
 
-    @Tag("slow")
     @Test
     void shouldScanEveryKeyWhenAMasterIsReplacedMeanwhile() {
         int[] calls = {0};
@@ -97,7 +97,6 @@ class WholeSiteCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldChangeNothingAndGiveNoPartialAnswerWhileAShardIsDown() {
         ClusterNode master = site.deployment().masterOf("a");
         site.deployment().replicasOf(master).forEach(ClusterNode::stop);
@@ -113,7 +112,6 @@ class WholeSiteCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldNotConfirmAnIndexThatTheReplicaOfAnotherShardLacks() {
         site.deployment()
                 .inject(FaultSpec.parse(

@@ -20,9 +20,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The last machine of a site starts with a copy of the first machine's directory. Runs in virtual time. */
+@Tag("slow")
 class CopiedDirectoryTest {
     private static final int ORIGINAL = 0;
     private static final int OTHER = 1;

@@ -7,11 +7,13 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.engine.site.SlotRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A list that travels as many commands arrives whole or not at all. Its empty name puts it into the first move. */
+@Tag("slow")
 class LargeKeyMoveTest {
     private static final int ELEMENTS = 3000;
 

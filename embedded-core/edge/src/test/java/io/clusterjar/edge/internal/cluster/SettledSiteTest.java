@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The drivers of a settled site send few requests, and still react soon to a change. */
+@Tag("slow")
 class SettledSiteTest {
     private static final int NODES = 9;
 
@@ -36,7 +37,6 @@ class SettledSiteTest {
         }
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -68,7 +68,6 @@ class SettledSiteTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void shouldReportWhatOnlyAnObservationShowsWhenTheLastHasExpired() {
         try (SimulatedSite site = settled()) {
@@ -87,7 +86,6 @@ class SettledSiteTest {
 
     /** Two replicas move. Gossip and the patience of the planner would need more than three node timeouts for that. */
     @Test
-    @Tag("slow")
     void shouldAddAMachineWithoutWaitingForGossip() {
         try (SimulatedSite site = new SimulatedSite(1, 4, 3, 2, ServerVersion.REDIS_7_2)) {
             IntStream.range(0, 3).forEach(machine -> site.start(machine, false));

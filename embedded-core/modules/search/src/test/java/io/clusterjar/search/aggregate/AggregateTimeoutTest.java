@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Timeouts of aggregations and cursors with {@code search-on-timeout return}. */
+@Tag("slow")
 class AggregateTimeoutTest {
     private static final String TIMEOUT = "Timeout limit was reached";
     private static final int DOCUMENTS = 8;
@@ -43,7 +44,6 @@ class AggregateTimeoutTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @EnumSource
     void shouldReturnNoRowWhenGroupingOrSortingTimesOut(Topology topology) {
         try (Deployment redis = numbers(new Deployment(topology))) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks what clients see while an index is built. In a stepped deployment, it grows only while the test waits. */
+@Tag("slow")
 class BackgroundIndexingTest {
     private static final long KEYS = Indexes.SMALL_KEYS + 1;
     private static final String CREATE = "FT.CREATE i SCHEMA t TEXT";
@@ -198,7 +199,6 @@ class BackgroundIndexingTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldNotTimeOutWhenShardIndexesForLongerThanTheTimeout() {
         try (EmbeddedCluster cluster = configure(EmbeddedCluster.builder().masters(2))
                 .config("cluster-node-timeout", "5000")
@@ -217,7 +217,6 @@ class BackgroundIndexingTest {
         }
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldCountEachKeyOnceWhenSlotMigratesDuringScan(boolean isAtomic) {
