@@ -187,7 +187,7 @@ public final class LocalClient implements AutoCloseable {
         @Override
         public Reply call(ClusterNode node, boolean asking, byte[]... command) {
             if (asking) {
-                send(node, node.managedNode().clientNameOf("ASKING"));
+                send(node, node.managedNode().definition().clientNameOf("ASKING"));
             }
             return new Reply(send(node, command));
         }

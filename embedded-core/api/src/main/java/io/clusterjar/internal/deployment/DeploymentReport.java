@@ -10,6 +10,7 @@ import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.report.ClockOffsets;
 import io.clusterjar.internal.simulation.app.AppCalls;
 import io.clusterjar.internal.simulation.app.AppInstance;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -91,6 +92,11 @@ public final class DeploymentReport {
             StringBuilder line =
                     new StringBuilder(server.isProxy() ? "proxy " + server : server.name() + " " + server.address());
             line.append(' ').append(server.stateText());
+            Throwable failure = server.managedNode().failure();
+            if (failure != null) {
+                String cause = failure instanceof UncheckedIOException ? failure.getMessage() : failure.toString();
+                line.append(" (").append(cause).append(')');
+            }
             if (server.isRedisNode()) {
                 append(line, server);
             } else if (server.isSentinel()) {

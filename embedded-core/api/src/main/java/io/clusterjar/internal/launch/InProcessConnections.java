@@ -215,7 +215,7 @@ public final class InProcessConnections implements AutoCloseable {
         String password = node.kind() == NodeDefinition.Kind.SENTINEL
                 ? node.definition().config().password()
                 : launcher.password();
-        byte[] auth = node.clientNameOf("AUTH");
+        byte[] auth = node.definition().clientNameOf("AUTH");
         if (login != null) {
             setupCommands.add(new byte[][] {auth, Bytes.utf8(login.user()), Bytes.utf8(login.password())});
         } else if (!password.isEmpty() && !administrative) {

@@ -1,7 +1,6 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.client.InProcessStream;
-import io.clusterjar.engine.config.CommandRename;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.intercept.FailedRequests;
@@ -17,7 +16,6 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.sentinel.SentinelServer;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.disk.FaultyDisk;
 import java.util.Optional;
@@ -206,12 +204,6 @@ public final class ManagedNode {
         return running().instance();
     }
 
-    /** Returns the name under which clients call a command, or the original name if the command is disabled. */
-    public byte[] clientNameOf(String command) {
-        String name = CommandRename.nameOf(command, definition().config().commandRenames());
-        return Bytes.latin1(name.isEmpty() ? command : name);
-    }
-
     /** Returns a parameter's value at start-up, in configuration file syntax. */
     public String initialParameter(String parameter) {
         return definition().config().decodedText(parameter);
@@ -249,6 +241,11 @@ public final class ManagedNode {
     /** See {@link io.clusterjar.engine.node.ServerInstance#canRecoverFrom}. */
     boolean survives(OutOfMemoryError error) {
         return current == null || current.instance().canRecoverFrom(error);
+    }
+
+    /** Returns the failure that has stopped the node, until its next start. */
+    public @Nullable Throwable failure() {
+        return failure;
     }
 
     private <T> T requireUp(@Nullable T value) {

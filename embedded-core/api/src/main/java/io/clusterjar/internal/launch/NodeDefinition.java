@@ -1,5 +1,6 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.config.CommandRename;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.node.NodePorts;
@@ -9,6 +10,7 @@ import io.clusterjar.engine.node.ServerInstance;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.sentinel.SentinelEnvironment;
 import io.clusterjar.engine.sentinel.SentinelServer;
+import io.clusterjar.engine.util.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,5 +126,11 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
     @Override
     public String toString() {
         return name + " at " + address;
+    }
+
+    /** Returns the name under which clients call a command, or the original name if the command is disabled. */
+    public byte[] clientNameOf(String command) {
+        String name = CommandRename.nameOf(command, config().commandRenames());
+        return Bytes.latin1(name.isEmpty() ? command : name);
     }
 }
