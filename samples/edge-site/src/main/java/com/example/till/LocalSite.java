@@ -20,20 +20,18 @@ public final class LocalSite {
     }
 
     private static void start() {
-        Till till = startTill(1);
-        startTill(2);
-        startTill(3);
-        EdgeRedis headOffice = EdgeRedis.builder(Path.of("target/data/head-office"))
+        EdgeRedis.builder(Path.of("target/data/head-office"))
                 .name("head-office")
                 .port(HEAD_OFFICE_PORT)
                 .config("appendfsync", "always")
-                .start();
+                .start(); // closes itself when the JVM exits
+        Till till = startTill(1);
+        startTill(2);
+        startTill(3);
         long tea = till.stock("tea"); // waits until the site has formed
 
         System.out.printf("The tills are ready at http://127.0.0.1:8081, 8082 and 8083, with %d tea in stock.%n", tea);
-        System.out.printf(
-                "The head office has %s sales in the stream 'sales' on port %d.%n",
-                headOffice.client().execute("XLEN", "sales"), HEAD_OFFICE_PORT);
+        System.out.printf("The head office receives the sales in the stream 'sales' on port %d.%n", HEAD_OFFICE_PORT);
     }
 
     private static Till startTill(int number) {

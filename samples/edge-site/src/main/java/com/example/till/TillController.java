@@ -1,6 +1,7 @@
 package com.example.till;
 
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.edge.EdgeRedis;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -15,9 +16,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class TillController {
     private final Till till;
+    private final EdgeRedis machine;
 
-    TillController(Till till) {
+    TillController(Till till, EdgeRedis machine) {
         this.till = till;
+        this.machine = machine;
     }
 
     @PutMapping("/items/{item}/stock")
@@ -44,7 +47,12 @@ class TillController {
     /** Reports that the site did not confirm the request, as when two machines are down. */
     @ExceptionHandler
     ResponseEntity<Map<String, Object>> unavailable(ClusterjarException e) {
-        return error(HttpStatus.SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
+        return ResponseEntity.status(HttpStatus.SERVICE_UNAVAILABLE)
+                .body(Map.of(
+                        "error",
+                        String.valueOf(e.getMessage()),
+                        "health",
+                        machine.health().reasons()));
     }
 
     private static ResponseEntity<Map<String, Object>> error(HttpStatus status, String message) {
