@@ -10,10 +10,7 @@ import java.util.stream.Collectors;
  * needs administrative rights, and which other servers reject with {@link #UNSUPPORTED}.
  */
 public enum SiteRequest {
-    /**
-     * Returns a {@link CopyStatus}. The argument {@code slots} adds the copy's slots and modules, and {@code prevote}
-     * adds its pre-vote.
-     */
+    /** Returns a {@link CopyStatus}. */
     STATUS,
     /** {@code ID PROMISE POSITION}: asks a master to accept a replica, and returns its position once it serves. */
     FOLLOW,

@@ -7,9 +7,6 @@ import io.clusterjar.engine.util.Bytes;
  *
  * <p>A node has at most one session, which belongs to a connection. The session ends with that connection, or after
  * {@link #IDLE_LIMIT_MS} without a request, so a caller that crashes leaves nothing paused.
- *
- * <p>A caller does without {@link #VOLUME}, {@link #RESERVE} and {@link #REWIND} if an older node answers them with a
- * syntax error.
  */
 public enum TransferRequest {
     /** Returns the {@link NodeDescription}. It needs no session. */
