@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
@@ -43,6 +44,7 @@ import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /**
  * Tests of a Spring application with production settings, a message listener and a stream listener.
@@ -237,7 +239,11 @@ record SpringCombination(Library library, Topology topology, BetweenTests cleanu
 
     static StreamMessageListenerContainer<String, MapRecord<String, String, String>> streamListener(
             RedisConnectionFactory factory, BlockingQueue<String> received) {
-        var container = StreamMessageListenerContainer.create(factory);
+        var options = StreamMessageListenerContainer.StreamMessageListenerContainerOptions.builder();
+        if (SpringBootVersion.getVersion().startsWith("4.0.")) { // Spring would not restart it in a paused context.
+            ReflectionTestUtils.invokeMethod(options, "autoStartup", true);
+        }
+        var container = StreamMessageListenerContainer.create(factory, options.build());
         container.receiveAutoAck(
                 Consumer.from("billing", "one"),
                 StreamOffset.create(TestSequence.STREAM, ReadOffset.lastConsumed()),
