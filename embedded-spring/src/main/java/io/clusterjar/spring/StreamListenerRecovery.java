@@ -29,6 +29,9 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
 
     private static final Duration THREAD_START_TIMEOUT = Duration.ofMillis(250);
 
+    /** Longer than Spring's default poll timeout of 2s. */
+    private static final Duration LAST_READ_TIMEOUT = Duration.ofSeconds(3);
+
     private static final Pattern BLOCKED_READER = Pattern.compile("(?m)^id=(\\d+) .* flags=\\w*b.* cmd=xread");
 
     private final Reflected bean;
@@ -79,8 +82,14 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
                 .filter(it -> it.task().getState() != Task.State.CREATED)
                 .filter(it -> contextStarted || it.task().isActive() || it.hasFailed())
                 .toList();
+        boolean mayHaveBeenPaused = contextStarted;
         contextStarted = false;
-        stop(listeners);
+        String stopped = "its stream listeners have stopped";
+        // A pause shuts Lettuce down. A master/replica connection that was being opened then waits for ever.
+        if (mayHaveBeenPaused && !Polling.atMost(LAST_READ_TIMEOUT, stopped, () -> tryStop(listeners))) {
+            listeners.forEach(StreamListenerTask::interruptRead);
+        }
+        Polling.until(stopped, () -> tryStop(listeners));
         List<StreamListenerTask> restarted = new ArrayList<>();
         DataAccessException failure = null;
         for (StreamListenerTask listener : listeners) {
@@ -120,15 +129,14 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
                 .toList();
     }
 
-    private void stop(List<StreamListenerTask> listeners) {
-        Polling.until("its stream listeners have stopped", () -> {
-            listeners.forEach(StreamListenerTask::cancel);
-            if (listeners.stream().noneMatch(StreamListenerTask::isPolling)) {
-                return true;
-            }
-            blockedReaders().forEach(it -> Handles.server(it.node()).administer("CLIENT", "UNBLOCK", it.clientId()));
-            return false;
-        });
+    /** Returns true if all listeners have stopped. */
+    private boolean tryStop(List<StreamListenerTask> listeners) {
+        listeners.forEach(StreamListenerTask::cancel);
+        if (listeners.stream().noneMatch(StreamListenerTask::isPolling)) {
+            return true;
+        }
+        blockedReaders().forEach(it -> Handles.server(it.node()).administer("CLIENT", "UNBLOCK", it.clientId()));
+        return false;
     }
 
     private void start(List<StreamListenerTask> listeners) {
@@ -138,6 +146,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
                 : new SimpleAsyncTaskExecutor();
         for (StreamListenerTask listener : listeners) {
             listener.rewindTo(nowMs());
+            listener.watchReads();
             executor.execute(listener.task());
         }
         Polling.until("its stream listeners have started", () -> listeners.stream()

@@ -3,9 +3,11 @@ package io.clusterjar.spring;
 import io.clusterjar.frameworks.recovery.Reflected;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.stream.ReadOffset;
 import org.springframework.data.redis.stream.Task;
@@ -17,6 +19,7 @@ record StreamListenerTask(Task task) {
 
     private static final Pattern ENTRY_ID = Pattern.compile("(\\d{1,18})-\\d+");
     private static final String CANCELS = "cancelSubscriptionOnError";
+    private static final String READ = "readFunction";
 
     /** Keeps the listener's decision whether an error cancels it, and records that one did. */
     private record ErrorWatcher(Task task, Reflected decision, AtomicBoolean failed) implements Predicate<Throwable> {
@@ -27,6 +30,52 @@ record StreamListenerTask(Task task) {
                 failed.set(true);
             }
             return cancels;
+        }
+    }
+
+    /** Performs the listener's reads, and knows the thread that is in one. Thread-safe. */
+    private static final class ReadWatcher implements Function<Object, Object> {
+        private final Function<Object, Object> read;
+        private @Nullable Thread reader;
+
+        ReadWatcher(Function<Object, Object> read) {
+            this.read = read;
+        }
+
+        @Override
+        public Object apply(Object offset) {
+            setReader(Thread.currentThread());
+            try {
+                return read.apply(offset);
+            } finally {
+                setReader(null);
+            }
+        }
+
+        private synchronized void setReader(@Nullable Thread thread) {
+            reader = thread;
+        }
+
+        synchronized void interrupt() {
+            if (reader != null) {
+                reader.interrupt();
+            }
+        }
+    }
+
+    /** Makes the later reads subject to {@link #interruptRead}. */
+    @SuppressWarnings("unchecked") // The watcher passes on the argument and the result unchanged.
+    void watchReads() {
+        Reflected read = field(READ);
+        if (!(read.value() instanceof ReadWatcher)) {
+            new Reflected(task).set(READ, new ReadWatcher(read.as(Function.class)));
+        }
+    }
+
+    /** Interrupts the task if it is reading, but not while the application handles an entry. */
+    void interruptRead() {
+        if (field(READ).value() instanceof ReadWatcher watcher) {
+            watcher.interrupt();
         }
     }
 
@@ -76,7 +125,7 @@ record StreamListenerTask(Task task) {
     void checkGroup() {
         Object consumer = field("pollState").field("consumer").value(); // An Optional in older versions.
         if (consumer != null && !consumer.equals(Optional.empty())) {
-            field("readFunction").call("apply", END);
+            field(READ).call("apply", END);
         }
     }
 

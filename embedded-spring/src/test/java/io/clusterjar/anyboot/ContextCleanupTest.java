@@ -11,14 +11,19 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
@@ -207,6 +212,52 @@ class ContextCleanupTest {
     @Test
     void shouldRestartListenersAfterAClockJumpOrAFlushUnlessTheyWereCancelled() {
         assertThat(Cases.failures(ListenersInAField.class)).isEmpty();
+    }
+
+    /** Has a listener whose next connection attempt can be made to hang, as Lettuce's does when Spring stops it. */
+    static class HangingService implements AutoCloseable {
+        final BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        final AtomicBoolean hangsNext = new AtomicBoolean();
+        final StreamMessageListenerContainer<?, ?> container;
+
+        HangingService(RedisConnectionFactory factory) {
+            ProxyFactory proxy = new ProxyFactory(factory);
+            proxy.addAdvice((MethodBeforeAdvice) (method, arguments, target) -> {
+                if (hangsNext.getAndSet(false)) {
+                    new CountDownLatch(1).await();
+                }
+            });
+            container = SpringCombination.streamListener((RedisConnectionFactory) proxy.getProxy(), received);
+        }
+
+        @Override
+        public void close() {
+            container.stop();
+        }
+    }
+
+    @SpringJUnitConfig({Application.Redis.class, HangingService.class})
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY, initialData = SpringCombination.GROUP)
+    @DirtiesContext
+    static class HangsAcrossARestart {
+        @RepeatedTest(2)
+        void test(RepetitionInfo run, ConfigurableApplicationContext context) throws Exception {
+            EmbeddedRedis redis = context.getBean(EmbeddedRedis.class);
+            HangingService orders = context.getBean(HangingService.class);
+            redis.node(0).execute("XADD", "orders", "*", "item", "book");
+            assertThat(orders.received.poll(10, TimeUnit.SECONDS)).isEqualTo("book");
+            if (run.getCurrentRepetition() == 1) {
+                orders.hangsNext.set(true);
+                redis.await().until("the listener hangs", () -> !orders.hangsNext.get());
+                context.start();
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldRestartAListenerWhenItsConnectionHangsAcrossARestartOfTheContext() {
+        assertThat(Cases.failures(HangsAcrossARestart.class)).isEmpty();
     }
 
     @SpringJUnitConfig(Object.class)
