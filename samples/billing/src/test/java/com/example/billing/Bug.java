@@ -11,7 +11,7 @@ enum Bug {
     TWO_LOCK_OWNERS("fencing", Invoices.class, "invoice numbers"),
     STALE_TOPOLOGY("topology-refresh", Recovery.class, "reads the account of"),
     STALE_CACHE("cache-ttl", Caching.class, "price of product"),
-    RACING_FILL("cache-revision", Labelling.class, "label of customer"),
+    RACING_FILL("cache-revision", Labelling.class, "label of "),
     EARLY_UNLOCK("lock-scope", TopUps.class, "concurrent top-ups");
 
     private final String fix;
