@@ -77,7 +77,7 @@ public enum ServerVersion {
      * <ul>
      *   <li>The large-request and large-reply logs of {@code COMMANDLOG} record top-level commands only, not those
      *       inside {@code MULTI} or a script. A request is measured as a RESP array even if it was sent inline.
-     *   <li>The standalone server's {@code --version} and first log lines name Valkey; its other log lines say Redis.
+     *   <li>The standalone server's {@code --version} and first log lines name Valkey; its other lines name Redis.
      *   <li>If a master with slots and then its replica get {@code CLUSTER RESET SOFT}, the slots become unassigned.
      *       The real Valkey keeps showing them on one of the two nodes, which does not serve them.
      *   <li>{@code SETSLOT NODE} for a Valkey master's last slot succeeds. The real server can reply
