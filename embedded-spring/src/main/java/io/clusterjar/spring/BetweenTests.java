@@ -25,7 +25,8 @@ import io.clusterjar.RedisDeployment;
  *   <li><b>{@code RedisMessageListenerContainer}:</b> Is subscribed. With Jedis, the cleanup waits for its
  *       {@code recoveryInterval}, 5s by default.
  *   <li><b>{@code StreamMessageListenerContainer}, or a {@code Subscription} bean:</b> Restarts all listeners but those
- *       that you cancelled. It also does so after an error or a clock jump has stopped one.
+ *       that you cancelled. It also does so after an error or a clock jump has stopped one. The first cleanup after
+ *       Spring starts or restarts the context also restarts cancelled listeners.
  * </ul>
  *
  * <p>A failover, a slot move or {@code CLIENT KILL} counts as a fault here. After other tests, the connections stay as

@@ -60,8 +60,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
     public boolean needsRecovery() {
         return contextStarted
                 || deployment.engine() == NodeEngine.PROCESS
-                || listeners().stream()
-                        .anyMatch(it -> it.hasFailed() || (it.task().isActive() && it.isAheadOf(nowMs())));
+                || listeners().stream().anyMatch(it -> it.hasFailed() || (it.isRunning() && it.isAheadOf(nowMs())));
     }
 
     @Override
@@ -80,7 +79,10 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         }
         List<StreamListenerTask> listeners = listeners().stream()
                 .filter(it -> it.task().getState() != Task.State.CREATED)
-                .filter(it -> contextStarted || it.task().isActive() || it.hasFailed())
+                .toList();
+        // The others are only stopped, so that their last read does not take an entry of the next test.
+        List<StreamListenerTask> toRestart = listeners.stream()
+                .filter(it -> contextStarted || it.isRunning() || it.hasFailed())
                 .toList();
         boolean mayHaveBeenPaused = contextStarted;
         contextStarted = false;
@@ -92,7 +94,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         Polling.until(stopped, () -> tryStop(listeners));
         List<StreamListenerTask> restarted = new ArrayList<>();
         DataAccessException failure = null;
-        for (StreamListenerTask listener : listeners) {
+        for (StreamListenerTask listener : toRestart) {
             try {
                 listener.checkGroup();
                 restarted.add(listener);
@@ -150,7 +152,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
             executor.execute(listener.task());
         }
         Polling.until("its stream listeners have started", () -> listeners.stream()
-                .allMatch(it -> it.task().isActive()));
+                .allMatch(it -> it.isRunning() || it.hasFailed()));
         // A listener without a group misses the entries before its first read.
         Polling.atMost(
                 FIRST_READ_TIMEOUT,

@@ -22,11 +22,12 @@ record StreamListenerTask(Task task) {
     private static final String READ = "readFunction";
 
     /** Keeps the listener's decision whether an error cancels it, and records that one did. */
-    private record ErrorWatcher(Task task, Reflected decision, AtomicBoolean failed) implements Predicate<Throwable> {
+    private record ErrorWatcher(StreamListenerTask listener, Reflected decision, AtomicBoolean failed)
+            implements Predicate<Throwable> {
         @Override
         public boolean test(Throwable error) {
             boolean cancels = decision.call("test", error).isTrue();
-            if (cancels && task.isActive()) {
+            if (cancels && listener.isRunning()) {
                 failed.set(true);
             }
             return cancels;
@@ -83,8 +84,13 @@ record StreamListenerTask(Task task) {
     void watchErrors() {
         Reflected decision = field(CANCELS);
         if (!(decision.value() instanceof ErrorWatcher)) {
-            new Reflected(task).set(CANCELS, new ErrorWatcher(task, decision, new AtomicBoolean()));
+            new Reflected(task).set(CANCELS, new ErrorWatcher(this, decision, new AtomicBoolean()));
         }
+    }
+
+    /** Returns false as soon as the task is cancelled. {@link Task#isActive} is true until its last read ends. */
+    boolean isRunning() {
+        return task.getState() == Task.State.RUNNING;
     }
 
     boolean hasFailed() {

@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -98,14 +99,14 @@ class ContextCleanupTest {
         StreamMessageListenerContainer<?, ?> orders(RedisConnectionFactory factory, EmbeddedRedis redis) {
             redis.node(0).execute("XGROUP", "CREATE", "orders", "billing", "$", "MKSTREAM");
             var container = SpringCombination.streamListener(factory, new LinkedBlockingQueue<>());
-            awaitBlockedClient(redis);
+            awaitBlockedClients(redis, 1);
             return container;
         }
     }
 
-    private static void awaitBlockedClient(EmbeddedRedis redis) {
+    private static void awaitBlockedClients(EmbeddedRedis redis, int count) {
         redis.await().untilAsserted(() -> assertThat((String) redis.node(0).execute("INFO", "clients"))
-                .contains("blocked_clients:1"));
+                .contains("blocked_clients:" + count));
     }
 
     @SpringJUnitConfig(OwnGroup.class)
@@ -150,7 +151,7 @@ class ContextCleanupTest {
                             ">");
                 }
             });
-            awaitBlockedClient(redis);
+            awaitBlockedClients(redis, 1);
         }
 
         @Test
@@ -194,6 +195,7 @@ class ContextCleanupTest {
                 assertThat(orders.audit.await(Duration.ofSeconds(10))).isTrue();
                 orders.audit.cancel();
                 redis.clock().advance(Duration.ofDays(2));
+                redis.await().until("the last read has ended", () -> !orders.audit.isActive());
             }
             redis.node(0).execute("XADD", "orders", "*", "item", "book");
             assertThat(Arrays.asList(
@@ -212,6 +214,53 @@ class ContextCleanupTest {
     @Test
     void shouldRestartListenersAfterAClockJumpOrAFlushUnlessTheyWereCancelled() {
         assertThat(Cases.failures(ListenersInAField.class)).isEmpty();
+    }
+
+    @SpringJUnitConfig({Application.Redis.class, OrderService.class})
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY, initialData = SpringCombination.GROUP)
+    @DirtiesContext
+    abstract static class CancelsDuringARead {
+        /** Returns the command whose blocked clients get an error. */
+        abstract String failingCommand();
+
+        @RepeatedTest(2)
+        void test(RepetitionInfo run, @Autowired EmbeddedRedis redis, @Autowired OrderService orders) {
+            if (run.getCurrentRepetition() == 1) {
+                awaitBlockedClients(redis, 3);
+                orders.audit.cancel();
+                Pattern.compile("(?m)^id=(\\d+) .* cmd=" + failingCommand() + " ")
+                        .matcher((String) redis.node(0).execute("CLIENT", "LIST"))
+                        .results()
+                        .forEach(client -> redis.node(0).execute("CLIENT", "UNBLOCK", client.group(1), "ERROR"));
+            } else {
+                redis.await().until("the cancelled listener has ended", () -> !orders.audit.isActive());
+                awaitBlockedClients(redis, 2);
+            }
+        }
+    }
+
+    static class LastReadContinues extends CancelsDuringARead {
+        @Override
+        String failingCommand() {
+            return "xreadgroup";
+        }
+    }
+
+    static class LastReadFails extends CancelsDuringARead {
+        @Override
+        String failingCommand() {
+            return "xread";
+        }
+    }
+
+    @Test
+    void shouldNotRestartACancelledListenerWhenItsLastReadOutlastsTheTest() {
+        assertThat(Cases.failures(LastReadContinues.class)).isEmpty();
+    }
+
+    @Test
+    void shouldNotRestartACancelledListenerWhenItsLastReadFails() {
+        assertThat(Cases.failures(LastReadFails.class)).isEmpty();
     }
 
     /** Has a listener whose next connection attempt can be made to hang, as Lettuce's does when Spring stops it. */
