@@ -51,6 +51,7 @@ class EdgeProcessTest {
         public static void main(String[] args) {
             LogManager.getLogManager().reset();
             try (EdgeRedis edge = EdgeRedis.builder(Path.of(args[0])).start()) {
+                System.out.println("too large: " + refusesHugeValue(edge));
                 int first = fill(edge, 0);
                 System.out.println("intact: " + VALUE.equals(edge.client().get("key0")));
                 edge.client().execute("FLUSHALL");
@@ -60,11 +61,21 @@ class EdgeProcessTest {
                     second = fill(edge, second); // refused until the JVM has collected the old keys
                 }
                 System.out.println("refilled: " + (first > 500 && second >= first / 2));
-                try {
-                    edge.client().execute("SETRANGE", "huge", "400000000", "x");
-                } catch (RedisErrorException refused) {
-                    System.out.println("alone: " + VALUE.equals(edge.client().get("key0")));
+                System.out.println("alone: "
+                        + (refusesHugeValue(edge) && VALUE.equals(edge.client().get("key0"))));
+            }
+        }
+
+        /** Uses a script, because {@code SETRANGE} creates a sparse string, which needs little memory. */
+        private static boolean refusesHugeValue(EdgeRedis edge) {
+            try {
+                edge.client().eval("redis.call('SET', KEYS[1], string.rep('x', 400000000))", List.of("huge"));
+                return false;
+            } catch (RedisErrorException refused) {
+                if (!String.valueOf(refused.getMessage()).contains("memory")) {
+                    throw refused;
                 }
+                return !edge.client().exists("huge");
             }
         }
 
@@ -112,7 +123,8 @@ class EdgeProcessTest {
         Process process = OtherJvm.start(
                 JAVA_HOME, options, Greedy.class, directory.resolve("data").toString());
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            assertThat(output.lines().toList()).containsSubsequence("intact: true", "refilled: true", "alone: true");
+            assertThat(output.lines().toList())
+                    .containsSubsequence("too large: true", "intact: true", "refilled: true", "alone: true");
             assertThat(log).content().contains("Pause").doesNotContain("System.gc()");
             assertThat(process.waitFor()).isZero();
         } finally {
