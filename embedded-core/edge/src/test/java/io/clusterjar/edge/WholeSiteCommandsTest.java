@@ -113,10 +113,13 @@ class WholeSiteCommandsTest {
 
     @Test
     void shouldNotConfirmAnIndexThatTheReplicaOfAnotherShardLacks() {
+        // The healthy shards must confirm within the short timeout below, so this loads the classes and connects.
+        assertThat(client.waitingForMajority().execute("FT.CREATE", "stock", "SCHEMA", "item", "TEXT"))
+                .isEqualTo("OK");
         site.deployment()
                 .inject(FaultSpec.parse(
                         "partition " + site.deployment().masterOf("a").name() + " rest planes=replication"));
-        EdgeClient confirming = client.waitingForMajority().withTimeout(Duration.ofSeconds(1));
+        EdgeClient confirming = client.waitingForMajority().withTimeout(Duration.ofSeconds(3));
 
         assertThatThrownBy(() -> confirming.execute("FT.CREATE", "orders", "SCHEMA", "item", "TEXT"))
                 .isInstanceOf(UnconfirmedWriteException.class)

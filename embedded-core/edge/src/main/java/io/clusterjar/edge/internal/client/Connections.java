@@ -188,7 +188,7 @@ final class Connections implements Transport<Target> {
     /** Keeps a route from waiting for one silent node after another. */
     private void requireTime(Target target) throws NotSentException {
         if (waits.nowNs() - deadlineNs > 0) {
-            throw new NotSentException(target + " did not respond in time", null);
+            throw new NotSentException("the timeout expired before the next request to " + target, null);
         }
     }
 
