@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Tests specific to the real-time runtime: clock, threads and ports. Time is frozen unless a test unfreezes it. */
-abstract class RealTimeSuite extends SocketSuite {
+abstract class RealTimeSuite extends SocketFailureSuite {
     abstract int loopCount();
 
     @Override

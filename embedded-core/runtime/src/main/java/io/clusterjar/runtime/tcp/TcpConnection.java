@@ -33,6 +33,8 @@ public final class TcpConnection implements Poller.ChannelHandler {
     private boolean writing = true;
     private boolean closing;
     private boolean connecting;
+    /** True once {@link #close} has run. The channel does not show that: the JDK closes it when a connect fails. */
+    private boolean closed;
     /** Null unless the peer is a client. */
     private @Nullable HeldInput held;
     /** How long the data that the handler is receiving was held. */
@@ -252,7 +254,7 @@ public final class TcpConnection implements Poller.ChannelHandler {
 
     /** Closes immediately and discards queued data. */
     public void close() {
-        if (!channel.isOpen()) {
+        if (closed) {
             return;
         }
         if (hasHeldInput()) {
@@ -260,6 +262,7 @@ public final class TcpConnection implements Poller.ChannelHandler {
         }
         noteEnd();
         handler.onUndelivered(queue.sizeBytes());
+        closed = true;
         try {
             channel.close();
         } catch (IOException e) {
