@@ -390,4 +390,13 @@ abstract class RuntimeSuite extends LinkFaultSuite {
     private static void reschedule(NodeHost host) {
         host.timers().after(0, () -> reschedule(host));
     }
+
+    @Test
+    void shouldReleaseAStreamWhenItsConnectIsRefused() {
+        Net.Binding listener = listen(b, StreamPlane.CLIENT, false);
+        runtime.atSafepoint(listener::close);
+        connect(a, listener.address(), StreamPlane.CLIENT);
+        settle();
+        assertThat(runtime.query(a::hasLingeringSockets)).isFalse();
+    }
 }

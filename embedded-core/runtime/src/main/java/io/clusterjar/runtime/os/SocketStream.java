@@ -287,7 +287,7 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
         if (!open) {
             return;
         }
-        if (connection == null) {
+        if (connection == null || !connected) {
             abort();
             return;
         }

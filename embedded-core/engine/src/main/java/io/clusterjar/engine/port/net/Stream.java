@@ -47,7 +47,7 @@ public interface Stream {
         return "";
     }
 
-    /** Sends the queued data, then closes. The handler receives no further callbacks. */
+    /** Sends the queued data, then closes, or cancels a pending connect. The handler receives no further callbacks. */
     void close();
 
     /**
