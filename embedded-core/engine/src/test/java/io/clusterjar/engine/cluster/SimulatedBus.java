@@ -23,6 +23,7 @@ final class SimulatedBus {
     final List<FakeNode> nodes = new ArrayList<>();
     long nodeTimeoutMs = 2000;
     int validityFactor = 10;
+    boolean site;
     /** Receives every packet that is sent. */
     Consumer<byte[]> packetListener = packet -> {};
 
@@ -155,6 +156,7 @@ final class SimulatedBus {
         long silenceMs;
         long pausedUntilMs;
         int saves;
+        int dials;
         boolean outOfMemory;
         boolean loading;
         int generation;
@@ -239,6 +241,7 @@ final class SimulatedBus {
 
         @Override
         public BusLink connect(KnownNode node, String ip, int busPort, long nowMs) {
+            dials++;
             MemoryLink outbound = new MemoryLink(SimulatedBus.this, this, node, nowMs);
             links.add(outbound);
             schedule(LATENCY_MS, () -> {
@@ -348,6 +351,11 @@ final class SimulatedBus {
         @Override
         public long nodeTimeoutMs() {
             return nodeTimeoutMs;
+        }
+
+        @Override
+        public boolean isSite() {
+            return site;
         }
 
         @Override

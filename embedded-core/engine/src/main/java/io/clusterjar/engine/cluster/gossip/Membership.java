@@ -16,6 +16,7 @@ public final class Membership {
 
     private static final long MIN_HANDSHAKE_TIMEOUT_MS = 1000;
     private static final int TICKS_PER_RANDOM_PING = 10;
+    private static final int DIAL_BACKOFF_TICKS = 10;
     private static final int RANDOM_PING_SAMPLE = 5;
 
     private final ClusterState state;
@@ -220,12 +221,21 @@ public final class Membership {
             if (node.inHandshake() && nowMs - node.createdMs() > handshakeTimeoutMs()) {
                 state.remove(node);
             } else if (node.link() == null) {
-                node.setLink(actions.connect(node, node.ip(), node.busPort(), nowMs));
+                dialIfDue(node, nowMs);
             } else if (settings.has(ClusterFeature.REPEATED_MEET)) {
                 meetIfForgotten(node, node.link(), nowMs);
             }
         }
         state.pfailCount = pfailCount;
+    }
+
+    /** Redis dials in every cron run. A site backs off after the node timeout, so failure detection is the same. */
+    private void dialIfDue(KnownNode node, long nowMs) {
+        boolean timedOut = node.pingSentMs() != 0 && nowMs - node.pingSentMs() > settings.nodeTimeoutMs();
+        if (!settings.isSite() || !timedOut || ticks >= node.nextDialTick()) {
+            node.setNextDialTick(ticks + DIAL_BACKOFF_TICKS);
+            node.setLink(actions.connect(node, node.ip(), node.busPort(), nowMs));
+        }
     }
 
     long handshakeTimeoutMs() {

@@ -13,6 +13,8 @@ abstract sealed class PeerState extends GossipFields permits KnownNode {
     private boolean skipInitialPing;
 
     private long dataReceivedMs;
+    /** The cron run before which a site does not dial this peer again, if it has timed out. */
+    private long nextDialTick;
 
     /** The time since which the peer should have opened a link, or 0 if it is not expected to. */
     private long inboundAwaitedMs;
@@ -135,6 +137,15 @@ abstract sealed class PeerState extends GossipFields permits KnownNode {
 
     final void onDataReceived(long nowMs) {
         dataReceivedMs = nowMs;
+        nextDialTick = 0; // the peer is running
+    }
+
+    final long nextDialTick() {
+        return nextDialTick;
+    }
+
+    final void setNextDialTick(long tick) {
+        nextDialTick = tick;
     }
 
     /** Adds {@code skippedMs} to the timestamps from {@code liveSinceMs} onwards. */
