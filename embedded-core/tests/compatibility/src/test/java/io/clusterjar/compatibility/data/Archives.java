@@ -1,5 +1,6 @@
 package io.clusterjar.compatibility.data;
 
+import java.nio.file.StandardCopyOption;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,16 @@ final class Archives {
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
             throw new IllegalStateException("Writing " + archive + " failed");
         }
+        replaceLinksByTargets(data);
         moveToArchive(data, archive);
+    }
+
+    private static void replaceLinksByTargets(Path data) throws IOException {
+        try (Stream<Path> walk = Files.walk(data)) {
+            for (Path link : walk.filter(Files::isSymbolicLink).toList()) {
+                Files.move(link.toRealPath(), link, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
     }
 
     static void extract(Path archive, Path directory) throws IOException {

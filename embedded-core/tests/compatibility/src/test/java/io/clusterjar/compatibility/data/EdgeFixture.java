@@ -24,7 +24,11 @@ enum EdgeFixture {
     /** The three directories of a {@link Site}. */
     SITE,
     /** A site with two replicas that has gained and lost a machine, while events of {@code withEvent} were queued. */
-    RESIZED;
+    RESIZED,
+    /** A site that has run while the directories of its nodes were symbolic links. The archive has no links. */
+    LINKED,
+    /** A machine with the note of a restore that has not finished. */
+    UNFINISHED;
 
     /** The way in which the writing process ended. */
     enum Ending {

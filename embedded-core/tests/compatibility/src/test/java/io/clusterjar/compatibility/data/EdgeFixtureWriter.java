@@ -1,5 +1,9 @@
 package io.clusterjar.compatibility.data;
 
+import io.clusterjar.engine.site.ReservedKeys;
+import io.clusterjar.engine.site.RestoreNote;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 import static io.clusterjar.compatibility.data.EdgeFixture.HASH_TAGS;
 import static io.clusterjar.compatibility.data.EdgeFixture.STREAM;
 
@@ -74,6 +78,8 @@ final class EdgeFixtureWriter {
             case OUTBOX -> writeOutbox();
             case SITE -> writeSite();
             case RESIZED -> writeResizedSite();
+            case LINKED -> writeLinkedSite();
+            case UNFINISHED -> writeUnfinishedRestore();
         }
     }
 
@@ -108,6 +114,17 @@ final class EdgeFixtureWriter {
             writeTail(tag -> node(edge));
             Path record = data.resolve(EdgeFixture.MACHINE_DIRECTORY).resolve("node-1/restored-from");
             Files.writeString(record, Files.readString(record).replace(backup.toString(), "/backups/backup.rdb"));
+            end(edge);
+        }
+    }
+
+    /** Sets the note itself, because a real restore would store the paths of this computer. */
+    private void writeUnfinishedRestore() throws IOException {
+        try (EdgeRedis edge = fixture.machine(data).start()) {
+            RestoreNote note = new RestoreNote("/backups/new.rdb", "/backups/old.rdb", "127.0.0.1:6379", List.of("/backups/interim.rdb"));
+            edge.client().set(ReservedKeys.UNFINISHED_RESTORE, new String(note.toBytes(), StandardCharsets.UTF_8));
+            writeBase(tag -> node(edge));
+            writeTail(tag -> node(edge));
             end(edge);
         }
     }
@@ -164,14 +181,39 @@ final class EdgeFixtureWriter {
     private void writeSite() throws IOException {
         try (Site site = new Site(data)) {
             List<EdgeRedis> machines = site.start();
-            RedisDeployment any = EdgeHandles.deployment(machines.get(0));
-            any.await().until("the site has formed", () -> machines.stream()
-                    .allMatch(machine -> machine.health().reasons().isEmpty()));
+            awaitHealth(machines);
             writeBase(tag -> masterOf(tag, machines));
             writeTail(tag -> masterOf(tag, machines));
             HASH_TAGS.forEach(tag -> awaitReplicaFsync(masterOf(tag, machines), tag));
             end(machines.get(0));
         }
+    }
+
+    private void writeLinkedSite() throws IOException {
+        try (Site site = new Site(data)) {
+            List<EdgeRedis> machines = site.start();
+            awaitHealth(machines);
+            writeBase(tag -> masterOf(tag, machines));
+        }
+        try (Site site = new Site(data)) {
+            site.linkNodeDirectories();
+            List<EdgeRedis> machines = site.start();
+            awaitHealth(machines);
+            writeTail(tag -> masterOf(tag, machines));
+            HASH_TAGS.forEach(tag -> awaitReplicaFsync(masterOf(tag, machines), tag));
+            try (Stream<Path> files = Files.walk(data)) {
+                for (Path file : files.filter(each -> each.toString().endsWith(".pending")).toList()) {
+                    Files.writeString(file, Files.readString(file).replace(data.toString(), "/data"));
+                }
+            }
+            end(machines.get(0));
+        }
+    }
+
+    private static void awaitHealth(List<EdgeRedis> machines) {
+        RedisDeployment any = EdgeHandles.deployment(machines.get(0));
+        any.await().until("the site is healthy", () -> machines.stream()
+                .allMatch(machine -> machine.health().reasons().isEmpty()));
     }
 
     /** Queues half of the events before the resize, so that some move with their slots. */

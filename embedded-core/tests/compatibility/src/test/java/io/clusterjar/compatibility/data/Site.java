@@ -58,7 +58,7 @@ final class Site implements AutoCloseable {
         this.options = options;
     }
 
-    /** Starts the machines. If they have run before, it first replaces their ports in each {@code nodes.conf}. */
+    /** Starts the machines. If they have run before, it first replaces their ports in their files. */
     List<EdgeRedis> start() throws IOException {
         firstPort = reservePorts();
         Path portFile = directory.resolve(PORT_FILE);
@@ -70,6 +70,16 @@ final class Site implements AutoCloseable {
             machines.add(start(machine, MACHINES));
         }
         return List.copyOf(machines);
+    }
+
+    /** Moves the directory of each stopped node out of its machine's, and leaves a symbolic link. */
+    void linkNodeDirectories() throws IOException {
+        int count = 0;
+        for (Path file : filesNamed("nodes.conf")) {
+            Path target = directory.resolve("linked-" + count++);
+            Files.move(file.getParent(), target);
+            Files.createSymbolicLink(file.getParent(), target);
+        }
     }
 
     /** Adds the spare machine and removes it again, which moves slots out of every shard and into it. */
@@ -115,7 +125,7 @@ final class Site implements AutoCloseable {
     /** Returns the ID that each node has in its own {@code nodes.conf}. */
     List<String> storedNodeIds() throws IOException {
         List<String> ids = new ArrayList<>();
-        for (Path file : nodesFiles()) {
+        for (Path file : filesNamed("nodes.conf")) {
             Files.readAllLines(file).stream()
                     .filter(line -> line.contains("myself"))
                     .forEach(line -> ids.add(line.substring(0, line.indexOf(' '))));
@@ -124,7 +134,7 @@ final class Site implements AutoCloseable {
     }
 
     private void shiftPorts(int offset) throws IOException {
-        for (Path file : nodesFiles()) {
+        for (Path file : filesNamed("nodes.conf", "home")) {
             Files.writeString(
                     file,
                     PORT.matcher(Files.readString(file))
@@ -132,9 +142,9 @@ final class Site implements AutoCloseable {
         }
     }
 
-    private List<Path> nodesFiles() throws IOException {
+    private List<Path> filesNamed(String... names) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(file -> file.endsWith("nodes.conf")).toList();
+            return files.filter(file -> Stream.of(names).anyMatch(file::endsWith)).toList();
         }
     }
 

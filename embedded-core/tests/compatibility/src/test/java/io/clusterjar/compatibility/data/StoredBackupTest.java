@@ -1,5 +1,7 @@
 package io.clusterjar.compatibility.data;
 
+import io.clusterjar.edge.internal.options.EdgeHandles;
+import org.junit.jupiter.params.provider.Arguments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.edge.EdgeRedis;
@@ -39,6 +41,26 @@ class StoredBackupTest {
 
             RemoteData.restore(Upstream.at("127.0.0.1", edge.port()), backup, directory.resolve("old.rdb"));
 
+            assertHasAllKeys(edge, release);
+        }
+    }
+
+    static List<Arguments> unfinishedRestores() throws IOException {
+        return EdgeFixture.UNFINISHED.releasesAndEndings();
+    }
+
+    @ParameterizedTest
+    @MethodSource("unfinishedRestores")
+    void shouldNameEveryFileWhenARestoreIsUnfinished(Path release, EdgeFixture.Ending ending) throws IOException {
+        Archives.extract(EdgeFixture.UNFINISHED.archive(release, ending), directory);
+
+        try (EdgeRedis edge = EdgeFixture.UNFINISHED.machine(directory).start()) {
+            EdgeHandles.deployment(edge).await().until("health reports the restore", () -> edge.health().reasonCodes().contains("RESTORE_UNFINISHED"));
+
+            assertThat(edge.health().reasons().toString()).contains(
+                    "finish it with `clusterjar edge restore /backups/new.rdb --replace --member 127.0.0.1:6379`",
+                    "undo it with `clusterjar edge restore /backups/old.rdb ",
+                    "are in /backups/interim.rdb");
             assertHasAllKeys(edge, release);
         }
     }
