@@ -119,7 +119,9 @@ final class ChronicleMapStore implements BlobStore {
 
     private void deleteFiles() {
         try {
-            Files.createDirectories(directory);
+            if (!Files.isDirectory(directory)) { // early builds of JDK 17 would refuse a symbolic link
+                Files.createDirectories(directory);
+            }
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "values-*.map")) {
                 for (Path file : files) {
                     Files.delete(file);

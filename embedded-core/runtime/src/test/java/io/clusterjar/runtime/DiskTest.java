@@ -8,11 +8,18 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.runtime.disk.FaultyDisk;
 import io.clusterjar.runtime.disk.MemoryDisk;
 import io.clusterjar.runtime.os.FileDisk;
+import java.io.File;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,5 +144,118 @@ class DiskTest {
             file.close();
             assertThat(results).hasSize(1).containsOnlyNulls();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepTheTargetWhenTheSourceOfARenameIsMissing(Kind kind) {
+        try (Disk disk = kind.open(directory)) {
+            disk.replace("dump.rdb", new byte[3]);
+
+            assertFails(() -> disk.rename("missing", "dump.rdb"), "missing");
+
+            assertThat(disk.read("dump.rdb")).hasSize(3);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DIRECTORY", "FAULTY"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Each failure is retried for seconds")
+    void shouldFailAndChangeNothingWhenANameHasTheWrongType(Kind kind) {
+        try (Disk disk = kind.open(directory)) {
+            disk.replace("folder/file", new byte[3]);
+            disk.replace("file", new byte[4]);
+
+            failInEveryWay(disk);
+
+            assertThat(disk.read("folder/file")).hasSize(3);
+            assertThat(disk.read("file")).hasSize(4);
+            assertThat(disk.list()).containsExactly("file", "folder/file");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DIRECTORY", "FAULTY"})
+    @EnabledOnOs(OS.LINUX)
+    void shouldKeepNoDescriptorWhenOperationsFail(Kind kind) throws IOException {
+        try (Disk disk = kind.open(directory)) {
+            disk.replace("folder/file", new byte[3]);
+            disk.replace("file", new byte[4]);
+            long ofLock = countDescriptors();
+
+            failInEveryWay(disk);
+            assertFails(() -> kind.open(directory), "in use");
+
+            assertThat(countDescriptors()).isPositive().isEqualTo(ofLock);
+        }
+        assertThat(countDescriptors()).isZero();
+    }
+
+    private static void failInEveryWay(Disk disk) {
+        for (String name : List.of("folder", "file/below")) {
+            assertFails(() -> disk.create(name), name);
+            assertFails(() -> disk.append(name), name);
+            assertFails(() -> disk.replace(name, new byte[1]), name);
+            assertFails(() -> disk.rename("folder/file", name), "folder/file");
+        }
+        assertFails(() -> disk.open("folder"), "folder");
+        assertFails(() -> disk.delete("folder"), "folder");
+        assertFails(() -> disk.rename("missing", "file"), "missing");
+    }
+
+    /** Counts this JVM's descriptors of the directory and its files. */
+    private long countDescriptors() throws IOException {
+        Path root = directory.toRealPath();
+        long count = 0;
+        for (File descriptor : Objects.requireNonNull(new File("/proc/self/fd").listFiles())) {
+            count += descriptor.getCanonicalFile().toPath().startsWith(root) ? 1 : 0;
+        }
+        return count;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DIRECTORY", "FAULTY"})
+    @EnabledOnOs(OS.LINUX)
+    void shouldReportEachFailedWriteWhenTheDeviceIsFull(Kind kind) throws IOException {
+        Files.createSymbolicLink(directory.resolve("log"), Path.of("/dev/full"));
+        try (Disk disk = kind.open(directory);
+                Disk.Appender log = disk.append("log")) {
+            disk.replace("promise", new byte[3]);
+            Files.createSymbolicLink(directory.resolve(".temp-promise"), Path.of("/dev/full"));
+
+            assertFails(() -> log.write(new byte[1], 0, 1), "writing log");
+            assertFails(log::sync, "syncing log");
+            assertFails(() -> disk.replace("promise", new byte[1]), "replacing promise");
+
+            assertThat(disk.read("promise")).hasSize(3);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DIRECTORY", "FAULTY"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
+    void shouldFailInsteadOfLookingEmptyWhenALinkIsBroken(Kind kind) throws IOException {
+        Path target = Files.createDirectory(directory.resolve("target"));
+        Files.createSymbolicLink(target.resolve("loop"), Path.of("loop"));
+        Files.createSymbolicLink(target.resolve("dangling"), Path.of("missing"));
+        try (Disk disk = kind.open(Files.createSymbolicLink(directory.resolve("link"), target))) {
+            disk.replace("file", new byte[1]);
+            assertThat(disk.list()).containsExactly("file");
+            assertThat(disk.read("dangling"))
+                    .as("Redis starts without such an RDB")
+                    .isNull();
+            assertFails(() -> disk.read("loop"), "loop");
+            assertFails(() -> disk.create("dangling/file"), "symbolic link");
+
+            Files.move(target, directory.resolve("away"));
+
+            assertFails(disk::list, "listing");
+            assertFails(() -> disk.replace("file", new byte[1]), "symbolic link");
+            assertThat(target).doesNotExist();
+        }
+    }
+
+    private static void assertFails(ThrowingCallable operation, String text) {
+        assertThatThrownBy(operation).isInstanceOf(UncheckedIOException.class).hasMessageContaining(text);
     }
 }

@@ -107,6 +107,11 @@ final class MovableDisk implements Disk {
     }
 
     @Override
+    public List<String> list(String ownPrefix) {
+        return current.list(ownPrefix);
+    }
+
+    @Override
     public String path() {
         return current.path();
     }

@@ -105,7 +105,8 @@ final class FileFaults {
 
     /** Omits the files that an edge node has set aside, because it never reads them again. */
     private List<String> names() {
-        return machines.files(node.managedNode()).list().stream()
+        String aofPrefix = node.managedNode().definition().config().aofPrefix();
+        return machines.files(node.managedNode()).list(aofPrefix).stream()
                 .filter(name -> !DamagedFiles.isSetAside(name))
                 .toList();
     }

@@ -27,7 +27,7 @@ public final class DamageRecovery {
     void beforeLaunch(ManagedNode node) {
         ServerConfig config = node.definition().config();
         if (config.protectsData()) {
-            finish(node);
+            report(node, new DamagedFiles(node.disk(), config).resume());
             DamageCheck check = new DamageCheck(node.disk(), config);
             String damage = check.inspect();
             if (damage != null) {
@@ -55,7 +55,7 @@ public final class DamageRecovery {
     }
 
     private void setAside(ManagedNode node, String damage, @Nullable Throwable cause) {
-        DamagedFiles files = new DamagedFiles(node.disk());
+        DamagedFiles files = new DamagedFiles(node.disk(), node.definition().config());
         if (!node.definition().config().continuesAfterDamage()) {
             throw new IllegalStateException(
                     damage + ". No other node has this data, so " + node.name() + " does not start empty. Restore a"
@@ -68,12 +68,10 @@ public final class DamageRecovery {
                             + " times. Check the disk, and remove " + files.location(),
                     cause);
         }
-        files.begin(damage);
-        finish(node);
+        report(node, files.setAside(damage));
     }
 
-    private void finish(ManagedNode node) {
-        String result = new DamagedFiles(node.disk()).finish();
+    private void report(ManagedNode node, @Nullable String result) {
         if (result != null) {
             String report = "starts empty, because a file is damaged or missing: " + result;
             reports.put(node.name(), report);

@@ -64,7 +64,8 @@ public final class MachineFaults {
     private Runnable copy(ManagedNode node) {
         Disk disk = files(node);
         Map<String, byte[]> copy = new TreeMap<>();
-        disk.list().forEach(name -> copy.put(name, Objects.requireNonNull(disk.read(name), name)));
+        disk.list(node.definition().config().aofPrefix())
+                .forEach(name -> copy.put(name, Objects.requireNonNull(disk.read(name), name)));
         Runnable restoreHistory = launcher.requests().recordingSwitch().rememberFiles(node);
         return () -> {
             node.deleteFiles();

@@ -145,7 +145,7 @@ public final class ManagedNode {
     }
 
     void deleteFiles() {
-        disk.list().forEach(disk::delete);
+        disk.list(definition().config().aofPrefix()).forEach(disk::delete);
     }
 
     FaultyDisk disk() {

@@ -94,7 +94,7 @@ final class ManagedProcess {
     }
 
     void wipe() {
-        disk.list().forEach(disk::delete);
+        disk.list(config.aofPrefix()).forEach(disk::delete);
     }
 
     /**

@@ -16,6 +16,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.node.DamagedFiles;
 import io.clusterjar.engine.util.Bytes;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node of a site sets damaged files aside, and starts empty under a new ID. */
 class DamageRecoveryTest {
@@ -136,13 +138,29 @@ class DamageRecoveryTest {
         Map<String, byte[]> files = with(intact, "damaged-1.pending", Bytes.latin1("a reason\n"));
 
         for (String name : intact.keySet()) {
+            files.put(asideName(name), files.remove(name));
             edge.restartWith(files);
             assertNewNodeBeside(intact);
-            files.put(asideName(name), files.remove(name));
         }
-        edge.restartWith(files);
-        assertNewNodeBeside(intact);
         assertThat(edge.pollReport()).contains("a reason");
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void shouldFinishWhenACrashPrecededTheFirstMove(String name) {
+        for (Map<String, byte[]> damaged : List.of(with(intact, name, null), flipped(intact, name, 10))) {
+            edge.restartWith(with(damaged, "damaged-1.pending", Bytes.latin1("a reason\n")));
+
+            assertNewNodeBeside(damaged);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"notes.txt", "damaged-1/reason.txt", "damaged-1." + MANIFEST, "damaged-2/reason.txt"})
+    void shouldKeepIntactFilesWhenNoneHasMovedSinceThePendingFile(String earlier) {
+        assertUndamaged(with(with(intact, earlier, new byte[3]), "damaged-1.pending", Bytes.latin1("a reason\n")));
+
+        assertThat(edge.files()).containsEntry(earlier, new byte[3]).doesNotContainKey("damaged-1.pending");
     }
 
     @Test

@@ -377,6 +377,11 @@ public final class ServerConfig {
         return workingDirectory == null || name.isEmpty() ? name : workingDirectory.resolve(name);
     }
 
+    /** Returns the start of the names of the AOF's files and its manifest, including their subdirectory. */
+    public String aofPrefix() {
+        return text(ConfigKey.APPENDDIRNAME) + "/" + text(ConfigKey.APPENDFILENAME);
+    }
+
     /** Returns the decoded value of the named parameter, or an empty string if the name is unknown. */
     public String decodedText(String name) {
         ConfigKey key = find(name);

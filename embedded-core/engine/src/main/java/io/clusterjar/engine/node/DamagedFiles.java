@@ -1,5 +1,6 @@
 package io.clusterjar.engine.node;
 
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * damaged-1/reason.txt          the same file afterwards
  * damaged-1/nodes.conf          the files of the directory itself
  * damaged-1.appendonlydir/...   the files of each subdirectory
+ * appendonlydir/damaged-1.*     the AOF, if that is a symbolic link, because a rename cannot leave a volume
  * </pre>
  *
- * The pending file is durable before the first file moves, so that {@link #finish} can continue after a crash. Only its
+ * The pending file is durable before the first file moves, so that {@link #resume} can continue after a crash. Only its
  * name matters for that.
  */
 public final class DamagedFiles {
@@ -34,8 +36,10 @@ public final class DamagedFiles {
     private static final String KEPT = "restored-from";
 
     private final Disk disk;
+    private final String aofPrefix;
 
-    public DamagedFiles(Disk disk) {
+    public DamagedFiles(Disk disk, ServerConfig config) {
+        aofPrefix = config.aofPrefix();
         this.disk = disk;
     }
 
@@ -66,28 +70,76 @@ public final class DamagedFiles {
         return disk.path() + "/" + PREFIX + "*";
     }
 
-    /** Begins a set. From then on the node must not start before {@link #finish} has returned. */
-    public void begin(String reason) {
+    /** Moves all files to a new set, and returns its reason and location. */
+    public String setAside(String reason) {
         TreeSet<Integer> numbers = numbers();
-        disk.replace(PREFIX + (numbers.isEmpty() ? 1 : numbers.last() + 1) + PENDING, Bytes.utf8(reason + "\n"));
+        String set = PREFIX + (numbers.isEmpty() ? 1 : numbers.last() + 1);
+        disk.replace(set + PENDING, Bytes.utf8(reason + "\n"));
+        return finish(set, reason);
     }
 
-    /** Completes a set that has begun. Returns its reason and location, or null if there is none. */
-    public @Nullable String finish() {
-        TreeSet<Integer> numbers = numbers();
-        String set = PREFIX + (numbers.isEmpty() ? 0 : numbers.last());
-        byte[] reason = disk.read(set + PENDING);
-        if (reason == null) {
-            return null;
-        }
-        List<String> files = disk.list();
-        for (String file : files) {
-            if (!MEMBER.matcher(file).matches() && !file.equals(KEPT)) {
-                disk.rename(file, set + (file.contains("/") ? "." : "/") + file);
+    /**
+     * Completes an interrupted set, and returns its reason and location, or else null. Must precede each start.
+     *
+     * <p>A pending file alone is no proof of damage: earlier releases left one in every node of a site whose directory
+     * was a symbolic link. It is deleted if no file has moved, because the start then finds any damage again.
+     */
+    public @Nullable String resume() {
+        String result = null;
+        for (int number : numbers()) {
+            String set = PREFIX + number;
+            byte[] reason = disk.read(set + PENDING);
+            if (reason != null && isPartlyMoved(set)) {
+                result = finish(set, new String(reason, StandardCharsets.UTF_8));
+            } else if (reason != null) {
+                disk.delete(set + PENDING);
             }
         }
+        return result;
+    }
+
+    /** Returns false if the set has no files, or only those of an earlier set with the same number. */
+    private boolean isPartlyMoved(String set) {
+        List<String> files = disk.list(aofPrefix);
+        return !files.contains(set + REASON)
+                && files.stream().noneMatch(file -> files.contains(nameIn(set, file)))
+                && files.stream()
+                        .filter(file -> !file.equals(set + PENDING))
+                        .anyMatch(file -> file.startsWith(set + "/") || file.startsWith(set + "."));
+    }
+
+    private String finish(String set, String reason) {
+        for (String file : disk.list()) {
+            if (!isSetAside(file) && !file.equals(KEPT)) {
+                disk.rename(file, nameIn(set, file));
+            }
+        }
+        String location = disk.path() + "/" + set + " and " + set + ".*";
+        String folder = aofPrefix.substring(0, aofPrefix.lastIndexOf('/') + 1);
+        String linkedSet = folder + set + ".";
+        for (String file : disk.list(aofPrefix)) {
+            if (file.startsWith(aofPrefix)) {
+                disk.rename(file, unusedName(linkedSet + file.substring(folder.length())));
+            }
+        }
+        if (disk.list(linkedSet).stream().anyMatch(file -> file.startsWith(linkedSet))) {
+            location += " and " + linkedSet + "*";
+        }
         disk.rename(set + PENDING, set + REASON);
-        return new String(reason, StandardCharsets.UTF_8).strip() + ". All its files are now in " + disk.path() + "/"
-                + set + " and " + set + ".*";
+        return reason.strip() + ". All its files are now in " + location;
+    }
+
+    private static String nameIn(String set, String file) {
+        return set + (file.contains("/") ? "." : "/") + file;
+    }
+
+    /** A number is used again once an operator has removed its set, possibly without the files behind a link. */
+    private String unusedName(String name) {
+        List<String> taken = disk.list(name);
+        String unused = name;
+        for (int copy = 2; taken.contains(unused); copy++) {
+            unused = name + "." + copy;
+        }
+        return unused;
     }
 }

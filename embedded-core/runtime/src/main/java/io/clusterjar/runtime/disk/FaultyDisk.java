@@ -206,6 +206,11 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
+    public List<String> list(String ownPrefix) {
+        return disk.list(ownPrefix);
+    }
+
+    @Override
     public Volume volume() {
         return disk.volume();
     }

@@ -12,16 +12,20 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +88,7 @@ public final class FileDisk implements Disk {
                 ? this.directory.resolve(LOCK_NAME)
                 : namedFile.resolveSibling(LOCK_NAME + "-" + namedFile.getFileName());
         try {
-            Files.createDirectories(this.directory);
+            SymbolicLinks.createDirectories(this.directory);
             // Redis starts in a read-only directory and fails only when it has to write.
             boolean unlocked = !shareName.isEmpty() && platform.isReadOnly(folderOf(locked));
             lock = unlocked ? () -> {} : DirectoryLock.acquire(locked, this.directory, platform);
@@ -98,7 +102,7 @@ public final class FileDisk implements Disk {
         try {
             return new FileSource(name, new RandomAccessFile(resolve(name).toFile(), "r"));
         } catch (FileNotFoundException e) {
-            if (Files.exists(resolve(name))) {
+            if (Files.exists(resolve(name)) || SymbolicLinks.mayHaveTarget(resolve(name))) {
                 throw failed("opening", name, e);
             }
             return null;
@@ -111,7 +115,7 @@ public final class FileDisk implements Disk {
     public void replace(String name, byte[] content, boolean sync) {
         Path target = resolve(name);
         try {
-            Files.createDirectories(folderOf(target));
+            SymbolicLinks.createDirectories(folderOf(target));
             replace(target, content, sync, platform);
         } catch (IOException e) {
             throw failed("replacing", name, e);
@@ -162,7 +166,7 @@ public final class FileDisk implements Disk {
         Path target = resolve(name);
         try {
             Path folder = folderOf(target);
-            Files.createDirectories(folder);
+            SymbolicLinks.createDirectories(folder);
             boolean created = !Files.exists(target);
             FileAppender file = new FileAppender(name, target, platform);
             try {
@@ -192,7 +196,7 @@ public final class FileDisk implements Disk {
         boolean moves = !folderOf(source).equals(folderOf(target));
         Runnable finish = unlinkDeferred(target, "renaming", from, () -> {
             if (moves && !Files.isDirectory(folderOf(target))) {
-                Files.createDirectories(folderOf(target));
+                SymbolicLinks.createDirectories(folderOf(target));
                 DirectorySync.sync(folderOf(folderOf(target)), platform);
             }
             new FileUnlinker(platform).rename(source, target);
@@ -265,26 +269,54 @@ public final class FileDisk implements Disk {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
+    @Override
+    public List<String> list(String ownPrefix) {
+        String folderName = ownPrefix.substring(0, ownPrefix.lastIndexOf('/') + 1);
+        Path folder = folderOf(resolve(ownPrefix));
+        Set<String> names = new TreeSet<>(list());
+        try {
+            SymbolicLinks.requireTarget(folder);
+            if (Files.isDirectory(folder)) {
+                try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+                    for (Path file : files) {
+                        String name = folderName + file.getFileName();
+                        if (name.startsWith(ownPrefix) && !Files.isDirectory(file)) {
+                            SymbolicLinks.requireTarget(file);
+                            names.add(name);
+                        }
+                    }
+                } catch (DirectoryIteratorException e) {
+                    throw new IOException(e.getMessage(), e);
+                }
+            }
+        } catch (IOException e) {
+            throw failed("listing", folder.toString(), e);
+        }
+        return new ArrayList<>(names);
+    }
+
     /** Lists the files, skipping entries that are unreadable or are deleted concurrently. */
     private List<Path> files() {
         List<Path> files = new ArrayList<>();
         try {
-            Files.walkFileTree(directory, Set.of(), MAX_DEPTH, new SimpleFileVisitor<>() {
+            // A walk does not enter a symbolic link.
+            Path root = Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS) ? directory : directory.toRealPath();
+            Files.walkFileTree(root, Set.of(), MAX_DEPTH, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    files.add(file);
+                    files.add(directory.resolve(root.relativize(file)));
                     return FileVisitResult.CONTINUE;
                 }
 
                 @Override
                 public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                    return skipUnlessRoot(file, failure);
+                    return skipUnlessRoot(root, file, failure);
                 }
 
                 @Override
                 public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure)
                         throws IOException {
-                    return skipUnlessRoot(folder, failure);
+                    return skipUnlessRoot(root, folder, failure);
                 }
             });
         } catch (IOException e) {
@@ -293,8 +325,9 @@ public final class FileDisk implements Disk {
         return files;
     }
 
-    private FileVisitResult skipUnlessRoot(Path visited, @Nullable IOException failure) throws IOException {
-        if (failure != null && visited.equals(directory)) {
+    private static FileVisitResult skipUnlessRoot(Path root, Path visited, @Nullable IOException failure)
+            throws IOException {
+        if (failure != null && visited.equals(root)) {
             throw failure;
         }
         return FileVisitResult.CONTINUE;

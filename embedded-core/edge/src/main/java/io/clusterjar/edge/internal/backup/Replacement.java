@@ -46,7 +46,7 @@ final class Replacement {
 
     /** Returns true if the node may have served clients. It creates an incremental file before it serves the first. */
     static boolean wasLoaded(Path restored) throws IOException {
-        try (Stream<Path> files = Files.walk(restored)) {
+        try (Stream<Path> files = Files.walk(restored.toRealPath())) {
             return files.anyMatch(
                     file -> file.toString().endsWith(".incr.aof") || file.endsWith(DamageCheck.AOF_MARKER));
         }

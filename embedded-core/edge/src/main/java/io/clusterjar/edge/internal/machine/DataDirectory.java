@@ -86,7 +86,7 @@ public final class DataDirectory {
             return;
         }
         try (Disk disk = new FileDisk(directory)) {
-            List<String> files = disk.list();
+            List<String> files = disk.list(config.aofPrefix());
             if (!hasAof(files, config)) {
                 adoptSnapshot(disk, files, settings, config);
             }

@@ -85,8 +85,7 @@ final class AofFiles {
     private boolean needsUpgrade() {
         AofManifest.Part base = manifest.base();
         return manifest.increments().isEmpty()
-                && (base == null
-                        || base.name().equals(baseName()) && !disk.list().contains(fileOf(base)));
+                && (base == null || base.name().equals(baseName()) && lengthBytes(base) < 0);
     }
 
     private void save(AofManifest next) {
@@ -199,7 +198,7 @@ final class AofFiles {
     /** Deletes all files, when the node is reset. */
     void removeAll() {
         String directory = inDirectory("");
-        for (String name : disk.list()) {
+        for (String name : disk.list(config.aofPrefix())) {
             if (name.startsWith(directory)) {
                 disk.delete(name);
             }

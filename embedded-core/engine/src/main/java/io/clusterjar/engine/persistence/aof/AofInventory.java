@@ -19,7 +19,7 @@ public final class AofInventory {
     public AofInventory(Disk disk, ServerConfig config) {
         files = new AofFiles(disk, config);
         files.readManifest();
-        names = disk.list();
+        names = disk.list(config.aofPrefix());
         legacyFile = config.text(ConfigKey.APPENDFILENAME);
     }
 

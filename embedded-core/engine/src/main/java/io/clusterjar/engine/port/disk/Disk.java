@@ -108,8 +108,22 @@ public interface Disk extends AutoCloseable {
         delete(name);
     }
 
-    /** Returns the sorted names of all files. */
+    /**
+     * Returns the sorted names of all files. A symbolic link to a file counts as a file. A linked subdirectory is
+     * omitted, because it can hold foreign files, and callers delete or move what is listed.
+     */
     List<String> list();
+
+    /**
+     * Like {@link #list()}, but includes the names that start with {@code ownPrefix} even if their subdirectory is a
+     * symbolic link.
+     *
+     * @param ownPrefix a subdirectory, {@code /} and the start of a file name
+     * @throws UncheckedIOException if that subdirectory or such a file is a link without a reachable target
+     */
+    default List<String> list(String ownPrefix) {
+        return list();
+    }
 
     /** Returns the directory as {@code CONFIG GET dir} reports it. */
     String path();

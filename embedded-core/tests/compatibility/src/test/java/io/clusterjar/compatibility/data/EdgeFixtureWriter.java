@@ -1,9 +1,5 @@
 package io.clusterjar.compatibility.data;
 
-import io.clusterjar.engine.site.ReservedKeys;
-import io.clusterjar.engine.site.RestoreNote;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import static io.clusterjar.compatibility.data.EdgeFixture.HASH_TAGS;
 import static io.clusterjar.compatibility.data.EdgeFixture.STREAM;
 
@@ -18,9 +14,12 @@ import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeHandles;
+import io.clusterjar.engine.site.ReservedKeys;
+import io.clusterjar.engine.site.RestoreNote;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Writes the edge fixtures of a release. Run it with that release's jars on the class path; see CONTRIBUTING.md. */
 final class EdgeFixtureWriter {
@@ -121,7 +121,8 @@ final class EdgeFixtureWriter {
     /** Sets the note itself, because a real restore would store the paths of this computer. */
     private void writeUnfinishedRestore() throws IOException {
         try (EdgeRedis edge = fixture.machine(data).start()) {
-            RestoreNote note = new RestoreNote("/backups/new.rdb", "/backups/old.rdb", "127.0.0.1:6379", List.of("/backups/interim.rdb"));
+            RestoreNote note = new RestoreNote(
+                    "/backups/new.rdb", "/backups/old.rdb", "127.0.0.1:6379", List.of("/backups/interim.rdb"));
             edge.client().set(ReservedKeys.UNFINISHED_RESTORE, new String(note.toBytes(), StandardCharsets.UTF_8));
             writeBase(tag -> node(edge));
             writeTail(tag -> node(edge));
@@ -202,7 +203,8 @@ final class EdgeFixtureWriter {
             writeTail(tag -> masterOf(tag, machines));
             HASH_TAGS.forEach(tag -> awaitReplicaFsync(masterOf(tag, machines), tag));
             try (Stream<Path> files = Files.walk(data)) {
-                for (Path file : files.filter(each -> each.toString().endsWith(".pending")).toList()) {
+                for (Path file : files.filter(each -> each.toString().endsWith(".pending"))
+                        .toList()) {
                     Files.writeString(file, Files.readString(file).replace(data.toString(), "/data"));
                 }
             }

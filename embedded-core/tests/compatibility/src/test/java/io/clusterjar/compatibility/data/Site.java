@@ -144,7 +144,8 @@ final class Site implements AutoCloseable {
 
     private List<Path> filesNamed(String... names) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(file -> Stream.of(names).anyMatch(file::endsWith)).toList();
+            return files.filter(file -> Stream.of(names).anyMatch(file::endsWith))
+                    .toList();
         }
     }
 

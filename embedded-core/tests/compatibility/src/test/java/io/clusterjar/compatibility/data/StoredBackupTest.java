@@ -1,11 +1,10 @@
 package io.clusterjar.compatibility.data;
 
-import io.clusterjar.edge.internal.options.EdgeHandles;
-import org.junit.jupiter.params.provider.Arguments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.Upstream;
+import io.clusterjar.edge.internal.options.EdgeHandles;
 import io.clusterjar.edge.internal.remote.RemoteData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The backups that a release wrote still restore. */
@@ -55,12 +55,15 @@ class StoredBackupTest {
         Archives.extract(EdgeFixture.UNFINISHED.archive(release, ending), directory);
 
         try (EdgeRedis edge = EdgeFixture.UNFINISHED.machine(directory).start()) {
-            EdgeHandles.deployment(edge).await().until("health reports the restore", () -> edge.health().reasonCodes().contains("RESTORE_UNFINISHED"));
+            EdgeHandles.deployment(edge).await().until("health reports the restore", () -> edge.health()
+                    .reasonCodes()
+                    .contains("RESTORE_UNFINISHED"));
 
-            assertThat(edge.health().reasons().toString()).contains(
-                    "finish it with `clusterjar edge restore /backups/new.rdb --replace --member 127.0.0.1:6379`",
-                    "undo it with `clusterjar edge restore /backups/old.rdb ",
-                    "are in /backups/interim.rdb");
+            assertThat(edge.health().reasons().toString())
+                    .contains(
+                            "finish it with `clusterjar edge restore /backups/new.rdb --replace --member 127.0.0.1:6379`",
+                            "undo it with `clusterjar edge restore /backups/old.rdb ",
+                            "are in /backups/interim.rdb");
             assertHasAllKeys(edge, release);
         }
     }

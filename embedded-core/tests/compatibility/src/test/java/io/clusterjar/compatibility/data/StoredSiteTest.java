@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -33,6 +35,34 @@ class StoredSiteTest {
 
     static List<Arguments> resizedSites() throws IOException {
         return EdgeFixture.RESIZED.releasesAndEndings();
+    }
+
+    static List<Arguments> linkedSites() throws IOException {
+        return EdgeFixture.LINKED.releasesAndEndings();
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @MethodSource("linkedSites")
+    void shouldOpenWholeWhenLinkedDirectoriesWereMovedBack(Path release, Ending ending) throws IOException {
+        Archives.extract(EdgeFixture.LINKED.archive(release, ending), directory);
+
+        try (Site site = new Site(directory)) {
+            assertOpensWhole(site, release);
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @MethodSource("linkedSites")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
+    void shouldOpenWholeWhenTheDirectoriesAreStillLinked(Path release, Ending ending) throws IOException {
+        Archives.extract(EdgeFixture.LINKED.archive(release, ending), directory);
+
+        try (Site site = new Site(directory)) {
+            site.linkNodeDirectories();
+            assertOpensWhole(site, release);
+        }
     }
 
     @ParameterizedTest
