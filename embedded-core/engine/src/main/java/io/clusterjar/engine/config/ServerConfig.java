@@ -70,6 +70,7 @@ public final class ServerConfig {
     private boolean continuesAfterDamage;
     private int siteCopies;
     private boolean confirmsReplies;
+    private String loopbackBind = "";
     private @Nullable QueueLimits outboxLimits;
     private boolean changedProfile;
     private int changeIndex; // index of the parameter being changed, for the error reply
@@ -103,6 +104,7 @@ public final class ServerConfig {
         continuesAfterDamage = other.continuesAfterDamage;
         siteCopies = other.siteCopies;
         confirmsReplies = other.confirmsReplies;
+        loopbackBind = other.loopbackBind;
         outboxLimits = other.outboxLimits;
         changedProfile = other.changedProfile;
         imported = other.imported;
@@ -188,6 +190,7 @@ public final class ServerConfig {
         converted.continuesAfterDamage = continuesAfterDamage;
         converted.siteCopies = siteCopies;
         converted.confirmsReplies = confirmsReplies;
+        converted.loopbackBind = loopbackBind;
         converted.outboxLimits = outboxLimits;
         return converted;
     }
@@ -212,6 +215,7 @@ public final class ServerConfig {
                 && continuesAfterDamage == other.continuesAfterDamage
                 && siteCopies == other.siteCopies
                 && confirmsReplies == other.confirmsReplies
+                && loopbackBind.equals(other.loopbackBind)
                 && Objects.equals(outboxLimits, other.outboxLimits)
                 && injectedBug == other.injectedBug;
     }
@@ -264,6 +268,15 @@ public final class ServerConfig {
     /** Returns the number of copies of each shard, or 0 outside an edge site. */
     public int siteCopies() {
         return siteCopies;
+    }
+
+    /** Records a value of {@code bind} whose names all resolve to loopback addresses. A node cannot look that up. */
+    public void loopbackBind(String bind) {
+        loopbackBind = bind;
+    }
+
+    public String loopbackBind() {
+        return loopbackBind;
     }
 
     /** Makes the master of an edge machine hold each reply until a majority of the copies has confirmed it. */

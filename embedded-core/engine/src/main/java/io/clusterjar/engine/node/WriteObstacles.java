@@ -4,7 +4,6 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.replication.ReplicationGuard;
-import io.clusterjar.engine.site.AdminTable;
 import io.clusterjar.engine.site.RestoreNote;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param repliesAwaitFsync true with {@code appendfsync always}
  * @param unfinishedRestore the note of a restore that runs or was interrupted, or null
  * @param strandedEvents true if this master has queued events, but no outbox
- * @param unmetRequirements the parameters whose values put the guarantee of a site at risk
+ * @param unsafeSettings a description of each setting that puts the data or its clients at risk
  * @param evictedKeys true if this node of a site has evicted keys since its statistics were reset
  */
 public record WriteObstacles(
@@ -33,7 +32,7 @@ public record WriteObstacles(
         boolean repliesAwaitFsync,
         @Nullable RestoreNote unfinishedRestore,
         boolean strandedEvents,
-        List<AdminTable.Requirement> unmetRequirements,
+        List<String> unsafeSettings,
         boolean evictedKeys) {
     public static final WriteObstacles NONE =
             new WriteObstacles(false, false, false, null, 0, false, null, false, List.of(), false);
@@ -61,7 +60,7 @@ public record WriteObstacles(
                 parts.config.text(ConfigKey.APPENDFSYNC).equals("always"),
                 RestoreNote.of(engine.dataset().databases()),
                 guard != null && guard.countStrandedEvents() > 0,
-                AdminTable.unmetBy(parts.config),
+                UnsafeSettings.of(parts),
                 parts.config.siteCopies() > 0 && engine.env().stats().evictedKeys > 0);
     }
 

@@ -48,9 +48,14 @@ public final class AdminGuard {
                 }
             }
         }
-        Objects.requireNonNull(engine.commands().findOriginal("config|set"))
-                .setPrecondition(AdminGuard::checkParameters);
+        guardParameters(engine, "An edge site", AdminTable.REQUIREMENTS);
         replication.addMachineRequests(guard::admitDriver);
+    }
+
+    /** Makes {@code CONFIG SET} refuse what the requirements exclude. {@code subject} begins the error message. */
+    static void guardParameters(Engine engine, String subject, List<AdminTable.Requirement> requirements) {
+        Objects.requireNonNull(engine.commands().findOriginal("config|set"))
+                .setPrecondition(call -> checkParameters(call, subject, requirements));
     }
 
     private @Nullable CallOutcome admitDriver(EngineCall call) {
@@ -109,13 +114,13 @@ public final class AdminGuard {
         return false;
     }
 
-    private static void checkParameters(EngineCall call) {
+    private static void checkParameters(EngineCall call, String subject, List<AdminTable.Requirement> requirements) {
         Args args = call.args();
         for (int index = 2; index + 1 < args.count(); index += 2) {
             ConfigKey key = call.config().find(args.text(index));
-            for (AdminTable.Requirement required : AdminTable.REQUIREMENTS) {
+            for (AdminTable.Requirement required : requirements) {
                 if (required.key() == key && required.refused() && !args.is(index + 1, required.value())) {
-                    throw new CommandError("ERR An edge site refuses this CONFIG SET. Keep "
+                    throw new CommandError("ERR " + subject + " refuses this CONFIG SET. Keep "
                             + required.key().configName() + " at " + required.value() + ", because otherwise "
                             + required.risk());
                 }

@@ -51,8 +51,10 @@ public final class AdminTable {
             refuse(Scope.WITH_FAILOVER, "Use CLUSTER FAILOVER", "psync"),
             refuse(Scope.UNLISTED_DEBUG, "Write with ordinary commands, and restart a machine to reload it", "debug"));
 
+    static final Requirement AOF = new Requirement(ConfigKey.APPENDONLY, "yes", true, "the node stores no writes");
+
     static final List<Requirement> REQUIREMENTS = List.of(
-            new Requirement(ConfigKey.APPENDONLY, "yes", true, "the node stores no writes"),
+            AOF,
             new Requirement(ConfigKey.REPLICA_READ_ONLY, "yes", true, "a client can erase a replica"),
             new Requirement(ConfigKey.REPLICA_IGNORE_MAXMEMORY, "yes", true, "a replica can evict confirmed keys"),
             new Requirement(ConfigKey.CLUSTER_ALLOW_REPLICA_MIGRATION, "no", true, "a replica can leave its shard"),
@@ -149,13 +151,12 @@ public final class AdminTable {
 
     private AdminTable() {}
 
-    /** Returns the requirements that a node does not meet. Outside a site there are none. */
+    /** Returns the requirements that an edge node does not meet. A single machine needs only its AOF. */
     public static List<Requirement> unmetBy(ServerConfig config) {
-        return config.siteCopies() == 0
-                ? List.of()
-                : REQUIREMENTS.stream()
-                        .filter(each -> config.flag(each.key()) != each.value().equals("yes"))
-                        .toList();
+        List<Requirement> required = config.siteCopies() == 0 ? List.of(AOF) : REQUIREMENTS;
+        return required.stream()
+                .filter(each -> config.flag(each.key()) != each.value().equals("yes"))
+                .toList();
     }
 
     private static Refusal refuse(Scope scope, String advice, String commands) {

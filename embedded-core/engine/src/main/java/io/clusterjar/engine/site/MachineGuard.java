@@ -10,6 +10,7 @@ import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
 import io.clusterjar.engine.site.rules.Quorum;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The guard of an edge machine without peers. Its node is the only copy, and confirms a write by one fsync. */
@@ -30,6 +31,9 @@ public final class MachineGuard implements ReplicationGuard {
         this.replication = replication;
         confirmations = new Confirmations(engine, replication, aof, new OwnDisk(), () -> true);
         events = new EventKeys(engine, replication::isLoading);
+        if (engine.env().config().confirmsReplies()) {
+            AdminGuard.guardParameters(engine, "A machine that confirms its replies", List.of(AdminTable.AOF));
+        }
     }
 
     @Override

@@ -98,7 +98,10 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         if (!hasRequired) {
             throw new IllegalArgumentException("bind=" + bind + " needs an address that is not optional");
         }
-        if (resolved.openUsers().isEmpty() || !isExposed(bind)) {
+        if (resolved.openUsers().isEmpty()) {
+            return;
+        } else if (!isExposed(bind)) {
+            config.loopbackBind(bind);
             return;
         }
         if (config.number(ConfigKey.PORT) != 0

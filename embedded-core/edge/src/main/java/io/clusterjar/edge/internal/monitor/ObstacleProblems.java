@@ -2,7 +2,6 @@ package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.engine.node.NodeVitals;
 import io.clusterjar.engine.node.WriteObstacles;
-import io.clusterjar.engine.site.AdminTable;
 import io.clusterjar.engine.site.ReservedKeys;
 import io.clusterjar.engine.site.RestoreNote;
 import io.clusterjar.internal.deployment.OperationalState;
@@ -70,12 +69,8 @@ final class ObstacleProblems {
                     ReasonCode.MISCONFIGURED,
                     "has queued events, but this machine has no outbox to deliver them"));
         }
-        for (AdminTable.Requirement unmet : obstacles.unmetRequirements()) {
-            problems.add(problem(
-                    false,
-                    ReasonCode.MISCONFIGURED,
-                    "needs the parameter " + unmet.key().configName() + " " + unmet.value() + ", because otherwise "
-                            + unmet.risk()));
+        for (String unsafe : obstacles.unsafeSettings()) {
+            problems.add(problem(false, ReasonCode.MISCONFIGURED, unsafe));
         }
         if (obstacles.evictedKeys()) {
             problems.add(
