@@ -90,7 +90,8 @@ public final class EdgeRedis implements AutoCloseable {
      * for a running AOF rewrite or save, and delays the next one.
      *
      * <p>An existing file keeps its permissions. On the data's volume, a backup leaves free space for the AOF. Any
-     * volume of about the same size counts as the data's, because a container can mount it under another path.
+     * volume of about the same size and free space counts as the data's, because a container can mount it under another
+     * path.
      *
      * @throws io.clusterjar.ClusterjarException if a slot has no master; if the node of a single machine is down or
      *     loading, stops, writes no key for 60 seconds, or is a replica that has no keys and is not in sync; if a restore

@@ -76,8 +76,12 @@ public final class NodeBackup {
             requireData();
             return node.redisNode();
         });
-        long dataVolumeBytes = FileDisk.volumeOf(dataDirectory).totalBytes();
-        RdbSink sink = RdbFiles.backupSinkOf(out, temporary, List.of(dataVolumeBytes));
+        Path ofNode = dataDirectory.resolve(node.name()); // it can be a link to another volume
+        RdbSink sink = RdbFiles.backupSinkOf(
+                out,
+                temporary,
+                List.of(FileDisk.volumeOf(ofNode).totalBytes()),
+                () -> List.of(FileDisk.volumeOf(ofNode).knownFreeBytes()));
         NodeSnapshot snapshot = source.data().newSnapshot(sink, thrown -> {
             failure = thrown;
             ended = true;

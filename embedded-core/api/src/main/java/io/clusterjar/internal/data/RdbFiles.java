@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Replaces and verifies RDB files that belong to the user, and not to a node. */
 public final class RdbFiles {
@@ -104,10 +105,12 @@ public final class RdbFiles {
      * Returns the sink of a backup, which leaves the {@link BackupSpace} of the data if the file can share its volume.
      *
      * @param dataVolumeBytes the sizes of the nodes' volumes, with 0 for an unknown one
+     * @param dataFreeBytes measures the free space of each node
      */
-    public static RdbSink backupSinkOf(FileOutputStream out, Path file, List<Long> dataVolumeBytes) {
+    public static RdbSink backupSinkOf(
+            FileOutputStream out, Path file, List<Long> dataVolumeBytes, Supplier<List<Long>> dataFreeBytes) {
         return dataVolumeBytes.stream().anyMatch(FileDisk.volumeOf(file)::mayBe)
-                ? new BackupSpace(sinkOf(out), () -> FileDisk.volumeOf(file), 0)
+                ? new BackupSpace(sinkOf(out), () -> FileDisk.volumeOf(file), dataFreeBytes)
                 : sinkOf(out);
     }
 

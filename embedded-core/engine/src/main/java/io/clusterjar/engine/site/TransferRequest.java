@@ -25,6 +25,8 @@ public enum TransferRequest {
     READ,
     /** Returns the size of the node's volume, or 0 if it is unknown. */
     VOLUME,
+    /** Returns the free space on that volume, or -1 if it is unknown. It needs no session. */
+    FREE,
     /** Drops the snapshot, and fails unless the volume has some bytes to spare. Each {@link #WRITE} then does too. */
     RESERVE,
     /** Discards the progress of {@link #CLEAR} and an incomplete command, and keeps the hold. */

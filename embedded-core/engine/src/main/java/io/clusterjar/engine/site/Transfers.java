@@ -97,7 +97,9 @@ public final class Transfers implements CommandCheck {
         requireAllRights(call);
         if (!call.mayBlock()) {
             throw new CommandError("ERR This request needs a connection, and cannot run in a transaction");
-        } else if (request != TransferRequest.CLOSE && engine.role().isLoading()) {
+        } else if (request != TransferRequest.CLOSE
+                && request != TransferRequest.FREE
+                && engine.role().isLoading()) {
             throw new CommandError("LOADING Redis is loading the dataset in memory");
         }
         try {
@@ -110,6 +112,8 @@ public final class Transfers implements CommandCheck {
     private CallOutcome run(EngineCall call, TransferRequest request) {
         if (request == TransferRequest.DESCRIBE) {
             return call.reply().status(NodeDescription.of(engine, replication).toString());
+        } else if (request == TransferRequest.FREE) {
+            return call.reply().integer(disk.volume().knownFreeBytes());
         }
         TransferSession current = request == TransferRequest.OPEN ? open(call.connection()) : session;
         if (current == null || !current.owner.equals(call.connection())) {
@@ -118,7 +122,7 @@ public final class Transfers implements CommandCheck {
         Timers.cancel(current.idleTimer);
         current.idleTimer = engine.env().timers().after(TransferRequest.IDLE_LIMIT_MS, this::end);
         switch (request) {
-            case DESCRIBE, OPEN -> {}
+            case DESCRIBE, FREE, OPEN -> {}
             case PAUSE -> {
                 requireIdle();
                 pauses.begin(Pauses.Purpose.BACKUP, TransferRequest.PAUSE_LIMIT_MS, Pauses.Mode.WRITE);

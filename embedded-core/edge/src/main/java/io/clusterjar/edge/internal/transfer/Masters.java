@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.transfer;
 
+import io.clusterjar.engine.port.disk.Volume;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.site.TransferRequest;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The masters of a site, which together have the current keys of each slot exactly once. Immutable. */
 final class Masters {
@@ -78,8 +80,7 @@ final class Masters {
             return new Masters(requests, found);
         }
         for (ClusterNodesEntry node : Master.view(requests, seed)) {
-            boolean isAbsent = node.hasFlag("noaddr") || node.hasFlag("handshake") || isSuspected(node);
-            if (node.isMaster() && !isAbsent) {
+            if (node.isMaster() && !isAbsent(node)) {
                 try {
                     Optional.ofNullable(Master.read(requests, node.hasFlag("myself") ? seed : node.address()))
                             .ifPresent(found::add);
@@ -93,6 +94,10 @@ final class Masters {
         found.forEach(master -> requests.addSeed(master.address()));
         found.sort(Comparator.comparing(Master::id));
         return new Masters(requests, found);
+    }
+
+    private static boolean isAbsent(ClusterNodesEntry node) {
+        return node.hasFlag("noaddr") || node.hasFlag("handshake") || isSuspected(node);
     }
 
     private static boolean isSuspected(ClusterNodesEntry node) {
@@ -162,6 +167,19 @@ final class Masters {
         return all.stream()
                 .map(master -> requests.sendIfKnown(master.address(), TransferRequest.VOLUME.command()))
                 .map(reply -> reply != null && reply.value() instanceof RespValue.Int size ? size.value() : 0L)
+                .toList();
+    }
+
+    /** Returns the free space of each running node. Replicas count, because the caller's machine can lack a master. */
+    List<Long> freeBytesOfNodes() {
+        Stream<Address> replicas = all.get(0).view().stream()
+                .filter(node -> !node.isMaster() && !isAbsent(node))
+                .map(ClusterNodesEntry::address);
+        return Stream.concat(all.stream().map(Master::address), replicas)
+                .map(node -> requests.sendIfKnown(node, TransferRequest.FREE.command()))
+                .map(reply -> reply != null && reply.value() instanceof RespValue.Int free
+                        ? free.value()
+                        : Volume.UNKNOWN_FREE_BYTES)
                 .toList();
     }
 

@@ -70,7 +70,7 @@ final class SnapshotMerger {
                                         master -> master.description().modules().size()))
                 .config();
         long nowMs = System.currentTimeMillis();
-        sink = RdbFiles.backupSinkOf(out, file, masters.volumeSizes());
+        sink = RdbFiles.backupSinkOf(out, file, masters.volumeSizes(), masters::freeBytesOfNodes);
         writer = new RdbWriter(this::write, config.profile().rdbDialect(), config, Memory.UNLIMITED, nowMs);
         writer.begin(RdbInfo.of(config.profile().version(), nowMs, 0).auxiliary());
     }

@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.rdb;
 
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.disk.Volume;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -16,11 +17,28 @@ public final class BackupSpace implements RdbSink {
 
     private final RdbSink file;
     private final Supplier<Volume> volume;
+    private final Supplier<List<Long>> dataFreeBytes;
     private long writtenBytes;
     private long permittedBytes;
 
-    /** Creates a sink whose first {@code uncheckedBytes} need no space. */
+    /** Creates a sink on the data's volume, whose first {@code uncheckedBytes} need no space. */
     public BackupSpace(RdbSink file, Supplier<Volume> volume, long uncheckedBytes) {
+        this(file, volume, () -> List.of(Volume.UNKNOWN_FREE_BYTES), uncheckedBytes);
+    }
+
+    /**
+     * Creates a sink on a volume that may be the data's. The free space decides that once it runs short. Device numbers
+     * cannot, because subvolumes share their space, and the data can be on another computer.
+     *
+     * @param dataFreeBytes measures the free space of each node
+     */
+    public BackupSpace(RdbSink file, Supplier<Volume> volume, Supplier<List<Long>> dataFreeBytes) {
+        this(file, volume, dataFreeBytes, 0);
+    }
+
+    private BackupSpace(
+            RdbSink file, Supplier<Volume> volume, Supplier<List<Long>> dataFreeBytes, long uncheckedBytes) {
+        this.dataFreeBytes = dataFreeBytes;
         this.file = file;
         this.volume = volume;
         permittedBytes = uncheckedBytes;
@@ -30,13 +48,23 @@ public final class BackupSpace implements RdbSink {
     public void write(byte[] bytes, int offset, int length) {
         if (writtenBytes + length > permittedBytes) {
             int stepBytes = Math.max(length, STEP_BYTES);
-            if (volume.get().missingBytes(stepBytes + RESERVED_COPIES * (writtenBytes + stepBytes)) > 0) {
+            Volume space = volume.get();
+            if (space.missingBytes(stepBytes + RESERVED_COPIES * (writtenBytes + stepBytes)) == 0) {
+                permittedBytes = writtenBytes + stepBytes;
+            } else if (mayHoldData(space)) {
                 throw Disk.failure("the data needs the remaining disk space. Delete older backups, or use a larger"
-                        + " or a separate volume");
+                        + " or a separate volume. One with the same size and free space counts as the data's");
+            } else {
+                permittedBytes = Long.MAX_VALUE;
             }
-            permittedBytes = writtenBytes + stepBytes;
         }
         file.write(bytes, offset, length);
         writtenBytes += length;
+    }
+
+    private boolean mayHoldData(Volume before) {
+        List<Long> ofNodes = dataFreeBytes.get();
+        Volume after = volume.get();
+        return ofNodes.stream().anyMatch(freeBytes -> before.mayHaveHadFree(freeBytes, after));
     }
 }
