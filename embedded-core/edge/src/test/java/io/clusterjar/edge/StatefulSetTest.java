@@ -125,6 +125,13 @@ class StatefulSetTest {
         });
     }
 
+    /** Only an eviction respects the budget. The controller's own update can stop a pod while another is down. */
+    @Test
+    void shouldLeaveEveryRestartToTheDisruptionBudget() {
+        assertThat(setting("updateStrategy:\\s+type: ")).isEqualTo("OnDelete");
+        assertThat(number("maxUnavailable: ")).isOne();
+    }
+
     @Test
     @Tag("slow")
     void shouldFormAndKeepEveryWriteDuringARollingUpdate() {
