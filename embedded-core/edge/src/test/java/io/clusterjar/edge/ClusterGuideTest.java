@@ -18,13 +18,13 @@ class ClusterGuideTest {
                     .port(6379)
                     .tls(Path.of("tls"))
                     .peers("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
-                    .replicas(2);
+                    .replicas(2)
+                    .confirmReplies(true);
         }
 
         public static void main(String[] args) throws InterruptedException {
             EdgeRedis edge = options(Path.of("data"), args[0]).start();
-            System.out.println(
-                    "Start number " + edge.client().waitingForMajority().incr("starts"));
+            System.out.println("Start number " + edge.client().incr("starts"));
             Thread.currentThread().join(); // serves until SIGTERM
         }
     }
@@ -32,7 +32,7 @@ class ClusterGuideTest {
     @Test
     void shouldKeepAWriteThroughAPartitionAndALostDisk(@TempDir Path directory) {
         try (EdgeSite site = EdgeSite.start(Till.options(directory, "10.0.0.1"))) {
-            site.machine(0).client().waitingForMajority().set("stock", "7");
+            site.machine(0).client().set("stock", "7");
 
             Fault partition = site.deployment().network().isolate(site.nodes(0));
             site.deployment().clock().advance(Duration.ofSeconds(15));
