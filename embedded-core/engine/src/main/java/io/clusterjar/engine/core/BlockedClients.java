@@ -535,7 +535,7 @@ public final class BlockedClients implements KeyListener {
         }
     }
 
-    private void scheduleRetry(BlockingState state) {
+    void scheduleRetry(BlockingState state) {
         end(state.client);
         state.client.postponed = state.args;
         state.client.unread = state.unread;

@@ -110,6 +110,13 @@ public final class Clients {
         };
     }
 
+    /** Returns true if an edge node, whose replies can wait for an fsync or a confirmation, has more for a client. */
+    boolean owesReplies(Connection client) {
+        return env.config().protectsData()
+                && client.kind() == Caller.Kind.CLIENT
+                && (client.out.length() > 0 || client.awaitsRound() || hasPendingWork(client));
+    }
+
     /** Releases all state that refers to the client. */
     void free(Connection client) {
         client.closed = true;

@@ -42,7 +42,9 @@ public interface CommandCheck {
         BUSY,
         /** Keyspace access by a replica or monitor. */
         REPLICA_LINK,
-        PAUSE
+        PAUSE,
+        /** Writes of an edge node that confirms its replies, while too many earlier ones are unconfirmed. */
+        CONFIRMATION
     }
 
     /** The mask for all requests. */
@@ -56,7 +58,7 @@ public interface CommandCheck {
      */
     int flagMask();
 
-    /** Returns the rejection, or null if the request may run. Has no side effects. */
+    /** Returns the rejection, or null if the request may run. Changes no data. */
     @Nullable
     Rejection check(Request request);
 }

@@ -96,6 +96,9 @@ public final class Connection implements StreamHandler {
     /** True once the peer has closed. The connection is kept until its pending requests have run. */
     private boolean peerClosed;
 
+    /** True once the peer has sent its last request. Unlike a closed peer, it still gets the replies. */
+    private boolean inputEnded;
+
     boolean closeAfterReply;
     boolean needsFullResync;
     boolean unblocked;
@@ -261,15 +264,30 @@ public final class Connection implements StreamHandler {
         removeIfDone();
     }
 
+    @Override
+    public boolean deferClose(Stream source) {
+        inputEnded = requestHandler == null && clients.owesReplies(this);
+        removeIfDone();
+        return inputEnded;
+    }
+
     boolean isPeerClosed() {
         return peerClosed;
     }
 
-    /** Removes a disconnected client unless it has pending requests. */
+    /** Ends a client whose input has ended, unless it has pending requests. */
     void removeIfDone() {
         if (peerClosed && (requestHandler != null || !clients.hasPendingWork(this))) {
             clients.remove(this);
+        } else if (inputEnded && !closeAfterReply && !clients.hasPendingWork(this) && !awaitsRound()) {
+            closeAfterReply();
+            clients.blockedClients().end(this); // the peer may be gone, so it must not take an element
         }
+    }
+
+    /** Returns true if further requests wait for the confirmation of earlier ones. */
+    boolean awaitsRound() {
+        return hold != null && (hold.deferred || hold.throttled);
     }
 
     @Override
@@ -563,6 +581,11 @@ public final class Connection implements StreamHandler {
 
     public long receivedBytes() {
         return parser.consumedBytes();
+    }
+
+    /** Returns true if a newline has arrived since the last call. A replica sends one when it cannot acknowledge. */
+    public boolean pollKeepalive() {
+        return parser.pollEmptyRequest();
     }
 
     public long sentBytes() {

@@ -4,7 +4,7 @@ import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.config.ServerConfig;
 import org.jspecify.annotations.Nullable;
 
-/** The check for client pauses. It runs last, so that a request that would be rejected does not wait. */
+/** The check for client pauses. It runs late, so that a request that would be rejected does not wait. */
 final class PauseCheck implements CommandCheck {
     private static final Rejection CANNOT_WAIT =
             Rejection.of("ERR clients are paused, and a call without a client connection cannot wait");

@@ -1,5 +1,6 @@
 package io.clusterjar.engine.core;
 
+import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.util.Fifo;
 
 /**
@@ -25,12 +26,27 @@ final class ReplyHold {
     /** True if the client's requests wait, because its buffer is full. */
     boolean deferred;
 
+    /** True if the client's next write waits, because too many earlier writes are unconfirmed. */
+    boolean throttled;
+
+    /** The place of that write among those that wait. */
+    long turn;
+
     ReplyHold(Connection client) {
         this.client = client;
     }
 
     boolean isHolding() {
         return failed || sinceTick() != NONE;
+    }
+
+    /** Stops or continues reading, so that further requests of a waiting writer stay in its socket. */
+    void setThrottled(boolean waits) {
+        throttled = waits;
+        Stream stream = client.stream();
+        if (stream != null) {
+            stream.setReadEnabled(!waits);
+        }
     }
 
     /** Returns the tick of the oldest reply that is held. */

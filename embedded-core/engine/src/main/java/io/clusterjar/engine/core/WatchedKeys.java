@@ -86,6 +86,13 @@ public final class WatchedKeys implements KeyListener {
         registration.setEnabled(!watchers.isEmpty());
     }
 
+    /** Fails the transaction of every watcher, because any key may have changed unnoticed. */
+    public void invalidateAll() {
+        for (List<WatchedKey> sameKey : watchers.values()) {
+            sameKey.forEach(watched -> watched.client.session.transaction.markDirtyWatch());
+        }
+    }
+
     /** Discards the client's transaction and watched keys. */
     void discard(Connection client) {
         client.session.transaction.end();

@@ -46,6 +46,7 @@ public final class RequestParser {
     private int argsLeft;
     private int bulkLength = -1;
     private boolean inArray;
+    private boolean sawEmptyRequest;
     private @Nullable BooleanSupplier unauthenticated;
     private boolean arraysOnly;
     private boolean strictLineEnds;
@@ -150,6 +151,7 @@ public final class RequestParser {
                 }
             }
             if (!inArray) { // an empty request
+                sawEmptyRequest = true;
                 consume();
             }
         }
@@ -168,6 +170,13 @@ public final class RequestParser {
         }
         lookahead.scan(buffer, start, end);
         return true;
+    }
+
+    /** Returns true if an empty request has been skipped since the last call. */
+    public boolean pollEmptyRequest() {
+        boolean saw = sawEmptyRequest;
+        sawEmptyRequest = false;
+        return saw;
     }
 
     /** Returns true if the current request is an inline request. */

@@ -2,6 +2,7 @@ package io.clusterjar.engine.site;
 
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
@@ -56,10 +57,12 @@ final class Confirmations implements Replication.AckRequester {
         rounds = new Rounds(quorum);
         waiters = new Waiters(engine.blockedClients());
         replies = engine.env().config().confirmsReplies()
-                ? new HeldReplies(engine, () -> !replication.isReplica() && hasShard.getAsBoolean())
+                ? new HeldReplies(
+                        engine, () -> !replication.isReplica() && hasShard.getAsBoolean(), rounds::unconfirmedBytes)
                 : null;
         if (replies != null) {
             engine.callListeners().add(replies);
+            engine.conditions().setCheck(CommandCheck.Stage.CONFIRMATION, replies);
             engine.dataset().propagation().add(new WriteTracker());
         }
         replication.setAckRequester(this);
@@ -190,17 +193,18 @@ final class Confirmations implements Replication.AckRequester {
     }
 
     /**
-     * Keeps a later term from confirming a write that has been erased meanwhile. Call it when an active term ends, and
-     * when the node becomes a replica, before its blocked clients are unblocked.
+     * Keeps a later term from confirming a write that has been erased meanwhile, and from trusting a watch. Call it
+     * when an active term ends, and when the node becomes a replica, before its blocked clients are unblocked.
      */
     void onTermEnded() {
-        rounds.cancel();
+        rounds.reset();
         requested = false;
         writeOffset = UNKNOWN;
         waiters.failAll(REPLACED);
         if (replies != null) {
             replies.failAll();
         }
+        engine.dataset().watchedKeys().invalidateAll();
         commandsAtTermEnd.clear();
         for (Connection connection : engine.connections().all()) {
             commandsAtTermEnd.put(connection.id(), connection.completedCommands());
@@ -216,6 +220,7 @@ final class Confirmations implements Replication.AckRequester {
 
         @Override
         public void feed(int database, Args args) {
+            rounds.onWrite(args.encodedBytes());
             writeOffset = replication.offset();
         }
 

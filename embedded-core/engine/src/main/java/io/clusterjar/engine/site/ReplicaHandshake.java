@@ -104,6 +104,7 @@ final class ReplicaHandshake implements ReplicationGuard.Replica {
     @Override
     public void onSnapshotLoaded() {
         rules.onSnapshotLoaded();
+        engine.dataset().watchedKeys().invalidateAll();
         election.hold().end();
     }
 

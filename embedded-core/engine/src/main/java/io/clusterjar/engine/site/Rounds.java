@@ -13,12 +13,14 @@ final class Rounds {
     /** Beyond this number of incomplete rounds, a new one replaces the last. */
     static final int MAX_RUNNING = 16;
 
-    private record Round(long number, long writeOffset, long freshOffset) {}
+    private record Round(long number, long writeOffset, long freshOffset, long writtenBytes) {}
 
     private final Quorum quorum;
     private final Fifo<Round> running = new Fifo<>();
     private long next = 1;
     private long completed;
+    private long writtenBytes;
+    private long confirmedBytes;
 
     Rounds(Quorum quorum) {
         this.quorum = quorum;
@@ -32,6 +34,16 @@ final class Rounds {
     /** Returns the number of the last complete round, or 0. */
     long completed() {
         return completed;
+    }
+
+    /** Counts a write. The offset does not count bytes on a node without replicas. */
+    void onWrite(long lengthBytes) {
+        writtenBytes += lengthBytes;
+    }
+
+    /** Returns the size of the writes that no complete round covers. */
+    long unconfirmedBytes() {
+        return writtenBytes - confirmedBytes;
     }
 
     boolean isRunning() {
@@ -48,7 +60,7 @@ final class Rounds {
         if (running.size() == MAX_RUNNING) {
             running.removeLast();
         }
-        running.add(new Round(next, writeOffset, streamOffset + 1));
+        running.add(new Round(next, writeOffset, streamOffset + 1, writtenBytes));
         return next++;
     }
 
@@ -56,13 +68,21 @@ final class Rounds {
     boolean advance() {
         long before = completed;
         while (isRunning() && isComplete(running.get(0))) {
-            completed = running.remove().number();
+            Round round = running.remove();
+            completed = round.number();
+            confirmedBytes = round.writtenBytes();
         }
         return completed > before;
     }
 
     private boolean isComplete(Round round) {
         return quorum.isConfirmed(round.writeOffset()) && quorum.isAcknowledged(round.freshOffset());
+    }
+
+    /** Forgets the rounds and the writes of a term that has ended. */
+    void reset() {
+        cancel();
+        confirmedBytes = writtenBytes;
     }
 
     void cancel() {

@@ -65,6 +65,7 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
     /** True while a request waits for replication data from another loop. Nothing more is read meanwhile. */
     private boolean catchingUp;
 
+    private boolean inputEnded;
     private boolean connected;
     /** Null for an accepted stream. */
     private @Nullable PendingConnect pendingConnect;
@@ -197,6 +198,7 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
     public void updateIo() {
         if (connection != null) {
             boolean reads = readEnabled
+                    && !inputEnded
                     && !catchingUp
                     && !host.isSuspended()
                     && !in.isCut()
@@ -494,6 +496,7 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
 
     @Override
     public void onEnd(boolean reset) {
+        inputEnded = true;
         if (silenced || !host.isAlive()) {
             abort();
         } else if (reset) {
@@ -510,7 +513,12 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
         host.deliver(new Runnable() {
             @Override
             public void run() {
-                terminate(cause);
+                if (cause != CloseCause.END_OF_STREAM
+                        || !open
+                        || handler == null
+                        || !handler.deferClose(SocketStream.this)) {
+                    terminate(cause);
+                }
             }
         });
     }
@@ -608,7 +616,7 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
         @Override
         public void arrive(Pipe pipe, byte[] bytes, int lengthBytes) {
             if (lengthBytes < 0) {
-                host.deliver(() -> terminate(CloseCause.END_OF_STREAM));
+                deliverEnd(CloseCause.END_OF_STREAM);
             } else {
                 host.deliver(() -> dispatch(bytes, lengthBytes));
             }

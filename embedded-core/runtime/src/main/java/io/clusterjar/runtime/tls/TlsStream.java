@@ -256,8 +256,13 @@ final class TlsStream extends ForwardingStream implements StreamHandler {
         sendPendingOutput();
     }
 
+    @Override
+    public boolean deferClose(Stream stream) {
+        return open && established && !busy && handler().deferClose(this);
+    }
+
     private void onCloseNotify() {
-        if (open) {
+        if (open && !deferClose(delegate())) {
             close();
             handler().onClose(this, CloseCause.END_OF_STREAM);
         }

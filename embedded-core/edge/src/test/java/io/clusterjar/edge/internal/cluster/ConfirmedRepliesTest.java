@@ -3,10 +3,12 @@ package io.clusterjar.edge.internal.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisModule;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.CapturedLog;
 import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.protocol.RespValue;
@@ -14,6 +16,7 @@ import io.clusterjar.engine.site.SiteRequest;
 import io.clusterjar.internal.deployment.Server;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +24,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the clients of one master receive, and when. All keys are in the slot of {@code k}. */
 @SuppressWarnings("try") // a fault only needs to be closed
@@ -177,6 +182,86 @@ class ConfirmedRepliesTest {
             assertThat(master.execute("GET", "k")).isEqualTo("1");
             assertThat(client.after(2000)).hasSize(3).endsWith("2");
         }
+    }
+
+    /** Returns a pipeline of writes with 10 KB each. */
+    private static String bulkLoad(int writes) {
+        return String.join(";", Collections.nCopies(writes, "SET {k}item " + "x".repeat(10_000)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 200})
+    void shouldSlowWritersDownWhenTheyOutrunTheReplicas(int writers) {
+        start(true, 3);
+        try (Fault unused =
+                site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(1_000_000)) {
+            List<Client> loaders = IntStream.range(0, writers)
+                    .mapToObj(writer -> new Client().send(bulkLoad(1400 / writers)))
+                    .toList();
+
+            assertThat(new Client().send("SET b 1").after(1)).containsExactly("MOVED");
+            assertThat(new Client().send("GET k").after(1200)).containsExactly("1");
+            site.run(20_000);
+            loaders.forEach(loader ->
+                    assertThat(loader.after(1)).hasSize(1400 / writers).containsOnly("OK"));
+        }
+    }
+
+    @Test
+    void shouldLetAnotherWriterTakeItsTurnDuringABulkLoad() {
+        start(true, 3);
+        try (Fault unused =
+                site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(2_000_000)) {
+            new Client().send(bulkLoad(1000));
+
+            assertThat(new Client().send("INCR k").after(1000)).containsExactly("2");
+            assertThat(new Client().send("MULTI;INCR k;INCR k;EXEC").after(1000))
+                    .endsWith("Array");
+        }
+    }
+
+    @Test
+    void shouldCloseAndLogWaitingWritersWithoutAMajorityAndRecover() {
+        start(true, 3);
+        replicas.forEach(replica -> site.crash(site.machineOf(replica), CrashMode.PROCESS));
+        Client loader = new Client().send(bulkLoad(100));
+        site.run(1000);
+
+        assertThat(new Client().send("INCR k").after(10_500)).containsExactly(CLOSED);
+        assertThat(loader.after(1)).containsExactly(CLOSED);
+        assertThat(CapturedLog.lines())
+                .filteredOn(line -> line.contains("not confirmed"))
+                .hasSize(1);
+
+        replicas.forEach(replica -> site.start(site.machineOf(replica), false));
+        site.run(60_000);
+        assertThat(CapturedLog.lines())
+                .filteredOn(line -> line.contains("not confirmed"))
+                .hasSize(2);
+        master = site.cluster.masterOf("k");
+        assertThat(new Client().send("INCR k").after(1000)).containsExactly("2");
+    }
+
+    @Test
+    void shouldForgetWatchesAndUnconfirmedWritesWhenTheTermEnds() {
+        start(false, 3);
+        Client watcher = new Client().send("WATCH {k}seat");
+        Client writer;
+        try (Fault unused = cutOff()) {
+            writer = new Client().send("INCR k");
+            site.run(15_000);
+            replicas.stream().filter(ClusterNode::isMaster).forEach(node -> node.execute("SET", "{k}seat", "taken"));
+        }
+        site.run(5000);
+        site.awaitPlacement(3);
+        if (!master.isMaster()) {
+            master.execute("CLUSTER", "FAILOVER");
+        }
+        site.run(2000);
+
+        assertThat(new Client().send("GET k;GET {k}seat").confirm().after(100)).containsExactly("1", "taken", "OK");
+        assertThat(writer.confirm().after(100)).containsExactly("2", "ERR");
+        assertThat(watcher.send("MULTI;SET {k}seat mine;EXEC").after(100)).endsWith("QUEUED", "Null");
     }
 
     @Test

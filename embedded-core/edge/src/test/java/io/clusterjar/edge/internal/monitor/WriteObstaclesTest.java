@@ -198,7 +198,7 @@ class WriteObstaclesTest {
     void shouldKnowEveryCheckThatCanRejectAWrite() {
         String dependOnTheClient =
                 "CONNECTION PROTECTED_COMMANDS AUTHENTICATION TRANSACTION PERMISSIONS SUBSCRIPTION REPLICA_LINK";
-        String inHealth = "SLOTS SITE RESTORE MEMORY DISK AOF REPLICAS ROLE STALENESS LOADING BUSY PAUSE";
+        String inHealth = "SLOTS SITE RESTORE MEMORY DISK AOF REPLICAS ROLE STALENESS LOADING BUSY PAUSE CONFIRMATION";
 
         assertThat(CommandCheck.Stage.values())
                 .as("a new check needs a reason in the health of an edge machine")

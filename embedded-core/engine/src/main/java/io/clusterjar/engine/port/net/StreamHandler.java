@@ -13,6 +13,14 @@ public interface StreamHandler {
     /** Called when data arrives. The bytes are valid only during the call. */
     void onData(Stream stream, byte[] bytes, int offset, int length);
 
+    /**
+     * Called when the peer of a socket has ended its output, but may still read. Returns true if this handler has more
+     * to send, and will then close the stream. Otherwise {@link #onClose} follows.
+     */
+    default boolean deferClose(Stream stream) {
+        return false;
+    }
+
     /** Called when the peer or a fault ends the stream, or when the connect fails. */
     void onClose(Stream stream, CloseCause cause);
 
