@@ -200,6 +200,12 @@ class ReasonCodesPageTest {
                         "A node of the site answers, but rejects writes or the site's own requests",
                         "Yes",
                         "Read the health and the log of that node's machine.");
+            case WRITES_UNCONFIRMED ->
+                row(
+                        "A shard has a master, but too few current copies to confirm a write",
+                        "Not with `--confirm-replies`",
+                        "Start the missing machines, or wait for a resync. Otherwise check the MTU, and that each disk"
+                                + " has space for a snapshot.");
             case UNKNOWN ->
                 row(
                         "Only in `status`: the machine runs a release without codes, or the server reports no health",

@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.edge.internal.cluster.Step.Kind;
+import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
 import io.clusterjar.edge.internal.monitor.StopAdvice;
@@ -53,6 +54,9 @@ final class ClusterDriver {
         /** Called in each round with the slots that this machine's clients cannot use, or null. */
         default void onUnserved(@Nullable Reason problem) {}
 
+        /** Called in each round with a shard that confirms nothing, or null. */
+        default void onUnconfirmed(@Nullable Reason problem, Impact impact) {}
+
         /** Called in each round with a difference between the machines' clocks, or null. */
         default void onClocks(@Nullable Reason problem) {}
 
@@ -90,6 +94,7 @@ final class ClusterDriver {
     private @Nullable Reason pending = ReasonCode.SETTLING.because("starting");
     private long changedAtMs;
     private long servedAtMs;
+    private long confirmedAtMs;
     private boolean closing;
 
     ClusterDriver(ClusterSettings settings, List<Server> nodes, NodeAccess access, Listener listener) {
@@ -105,12 +110,14 @@ final class ClusterDriver {
         resizes = new ResizeDriver(settings, access, nodeTimeoutMs);
         twins = new TwinCheck(settings, nodes, access, nodeTimeoutMs);
         servedAtMs = access.nowMs() - 2 * nodeTimeoutMs - 1; // a machine that starts has no failover to wait for
+        confirmedAtMs = access.nowMs();
     }
 
     /** Runs one round, and returns the time until the next. */
     long runRound() throws InterruptedException {
         if (settled != null && settled.isUnchanged()) {
             servedAtMs = access.nowMs();
+            confirmedAtMs = servedAtMs;
             return IDLE_PERIOD_MS;
         }
         settled = null;
@@ -168,10 +175,13 @@ final class ClusterDriver {
         listener.onClocks(clocks);
         listener.onModules(ServiceProblems.moduleDifference(seen)); // only a restart changes it, so the site can idle
         reportUnserved(unserved);
+        Reason unconfirmed = ServiceProblems.unconfirmedShard(seen, settings.nodeCount());
+        reportUnconfirmed(unconfirmed, seen);
         reportRedundancy(seen, local);
         return state == null
                 && clocks == null
                 && unserved == null
+                && unconfirmed == null
                 && local.size() == nodes.size()
                 && seen.members().stream().allMatch(member -> seen.report(member.id()) != null);
     }
@@ -182,6 +192,14 @@ final class ClusterDriver {
                 redundancy == null ? StopAdvice.unsafe("no node of this machine answers") : redundancy.advice();
         listener.onRedundancy(redundancy != null && redundancy.isSynced(), advice);
         return advice;
+    }
+
+    /** Waits like {@link #reportUnserved}. Without confirmed replies, the shard still serves its clients. */
+    private void reportUnconfirmed(@Nullable Reason problem, Observation seen) {
+        confirmedAtMs = problem == null ? access.nowMs() : confirmedAtMs;
+        listener.onUnconfirmed(
+                access.nowMs() - confirmedAtMs > 2 * nodeTimeoutMs ? problem : null,
+                seen.reports().stream().anyMatch(NodeReport::confirmsReplies) ? Impact.NOT_READY : Impact.DEGRADED);
     }
 
     /** Reports only a gap that outlasts a failover, so that a crash does not take every machine out of service. */

@@ -72,6 +72,11 @@ final class ClusterReporter implements ClusterDriver.Listener {
     }
 
     @Override
+    public void onUnconfirmed(@Nullable Reason problem, Impact impact) {
+        report("confirmation", impact, problem);
+    }
+
+    @Override
     public void onClocks(@Nullable Reason problem) {
         report("clocks", Impact.DEGRADED, problem);
     }

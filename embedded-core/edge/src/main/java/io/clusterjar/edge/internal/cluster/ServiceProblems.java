@@ -5,6 +5,7 @@ import io.clusterjar.edge.internal.monitor.ReasonCode;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.site.rules.CopyStatus;
+import io.clusterjar.engine.site.rules.Term;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.process.ClusterNodesEntry;
@@ -62,6 +63,26 @@ final class ServiceProblems {
                 ? null
                 : ReasonCode.MACHINE_MISSING.because("this machine reaches no master that serves slots "
                         + unserved.ranges().get(0));
+    }
+
+    /** Finds a master that serves, but has too few current members to confirm a write. */
+    static @Nullable Reason unconfirmedShard(Observation seen, int copies) {
+        for (NodeReport node : seen.reports()) {
+            CopyStatus status = node.status();
+            Term term = node.term();
+            if (status == null || term == null || !node.is(CopyStatus.State.ACTIVE) || !seen.ownsSlots(node.self())) {
+                continue;
+            }
+            long current = term.members().stream()
+                    .filter(member ->
+                            member.equals(node.member()) || status.current().contains(member))
+                    .count();
+            if (2 * current <= copies) {
+                return ReasonCode.WRITES_UNCONFIRMED.because("the master of " + Observation.nameOf(node.self()) + " at "
+                        + node.address() + " cannot confirm writes, because no majority of its copies is current");
+            }
+        }
+        return null;
     }
 
     /** Finds a master that rejects writes, other than the {@code local} nodes, which report their own causes. */

@@ -56,6 +56,8 @@ public enum ReasonCode {
     TOO_FEW_MACHINES,
     /** A node of the site answers, but rejects requests. Read the health and the log of its machine. */
     PEER_FAILING,
+    /** A shard has a master, but too few current copies to confirm a write. Repair its replicas or their links. */
+    WRITES_UNCONFIRMED,
     /** The source of a reason has given no code. A machine never reports it. */
     UNKNOWN;
 

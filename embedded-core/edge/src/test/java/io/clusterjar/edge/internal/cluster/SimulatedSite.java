@@ -10,6 +10,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeHealth;
+import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.edge.internal.monitor.StopAdvice;
@@ -342,6 +343,11 @@ final class SimulatedSite implements AutoCloseable {
             @Override
             public void onRedundancy(boolean synced, StopAdvice advice) {
                 reporter.onRedundancy(synced, advice);
+            }
+
+            @Override
+            public void onUnconfirmed(Reason problem, Impact impact) {
+                reporter.onUnconfirmed(problem, impact);
             }
 
             @Override
