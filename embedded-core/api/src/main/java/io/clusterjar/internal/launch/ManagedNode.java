@@ -148,7 +148,7 @@ public final class ManagedNode {
         disk.list(definition().config().aofPrefix()).forEach(disk::delete);
     }
 
-    FaultyDisk disk() {
+    public FaultyDisk disk() {
         return disk;
     }
 

@@ -11,6 +11,7 @@ import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.profile.RdbDialect;
+import io.clusterjar.engine.util.NodeLog;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,7 @@ final class FullResyncs {
     private final Timers timers;
     private final RandomSource random;
     private @Nullable PendingSnapshot pending;
+    private boolean failing;
 
     FullResyncs(
             NodeEnvironment env,
@@ -192,7 +194,7 @@ final class FullResyncs {
     }
 
     private void reject(List<ReplicaLink> links, UncheckedIOException cause) {
-        env.log().warning("BGSAVE for replication failed: " + cause.getMessage());
+        logFailure("BGSAVE for replication failed: " + cause.getMessage());
         for (ReplicaLink link : List.copyOf(links)) {
             link.resetSync();
             link.sendLine(REFUSED);
@@ -241,8 +243,14 @@ final class FullResyncs {
     }
 
     private void abort(ReplicaLink link, UncheckedIOException cause) {
-        env.log().warning("Read error sending DB to replica: " + cause.getMessage());
+        logFailure("Read error sending DB to replica: " + cause.getMessage());
         link.connection().kill();
+    }
+
+    /** An edge node warns once until a transfer succeeds, because its replicas retry for as long as the fault lasts. */
+    private void logFailure(String text) {
+        env.log().log(failing ? NodeLog.Severity.FAULT : NodeLog.Severity.WARNING, text);
+        failing = env.config().protectsData();
     }
 
     private void continueTransfer(ReplicaLink link, long waitMs) {
@@ -266,6 +274,7 @@ final class FullResyncs {
     }
 
     private void onSent(ReplicaLink link, boolean hasEofMark) {
+        failing = false;
         link.endTransfer();
         if (link.rdbOnly()) {
             link.connection().closeAfterReply();

@@ -172,6 +172,8 @@ final class MasterLink implements StreamHandler {
     private @Nullable RdbReceiver rdbReceiver;
     private long lastIoMs;
     private boolean psyncSent;
+    private boolean received;
+    private boolean needsSnapshot;
     private boolean wasConnected;
     private boolean plainSync;
     private boolean loading;
@@ -236,8 +238,20 @@ final class MasterLink implements StreamHandler {
         return wasConnected;
     }
 
+    /** Returns true if this closed link has needed a full resync, and has not completed it. */
+    boolean hasFailedSnapshot() {
+        return needsSnapshot && !wasConnected;
+    }
+
     boolean isLoading() {
         return loading;
+    }
+
+    /** Returns true if data has followed {@code PSYNC} since the last call. */
+    boolean pollReceived() {
+        boolean result = received;
+        received = false;
+        return result;
     }
 
     /** Sends a newline, which keeps the master from timing out. */
@@ -309,6 +323,7 @@ final class MasterLink implements StreamHandler {
     @Override
     public void onData(Stream from, byte[] bytes, int offset, int length) {
         lastIoMs = owner.nowMs();
+        received |= psyncSent;
         int at = offset;
         int end = offset + length;
         while (at < end && state != State.CLOSED && state != State.CONNECTED) {
@@ -573,6 +588,7 @@ final class MasterLink implements StreamHandler {
 
     /** Drops the link and returns true if the guard does not accept a snapshot as of this offset. */
     private boolean refuseSnapshot(long offset, String reply) {
+        needsSnapshot = true;
         ReplicationGuard.Replica guard = owner.guard();
         if (guard == null || guard.acceptsSnapshot(offset)) {
             return false;

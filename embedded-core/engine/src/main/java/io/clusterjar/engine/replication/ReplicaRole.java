@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * The replica role of a node: it maintains the master link, loads RDBs and applies the replication stream.
  *
  * <p>A link that was in sync is reopened immediately after a failure; any other on the next one-second cron tick,
- * or after a {@link ResyncBackoff} if the profile cannot read the master's RDB.
+ * or after a {@link ResyncBackoff} if the profile cannot read the master's RDB. An edge node also waits after a link
+ * that has delivered no command, and backs off after any repeated failure of a snapshot.
  */
 final class ReplicaRole implements MasterLink.Owner {
     private static final String KEEPS_DATA = ". The replica keeps its previous data";
@@ -80,7 +81,7 @@ final class ReplicaRole implements MasterLink.Owner {
         return link != null && link.state() == MasterLink.State.CONNECTED;
     }
 
-    /** Returns true during a full resync, and between the attempts after an unreadable RDB. */
+    /** Returns true during a full resync, and between the attempts after a failed one. */
     boolean isResyncing() {
         return backoff.isActive() || (link != null && link.state() == MasterLink.State.TRANSFER);
     }
@@ -204,6 +205,10 @@ final class ReplicaRole implements MasterLink.Owner {
         }
     }
 
+    void resetBackoff() {
+        backoff.reset();
+    }
+
     void unsetMaster() {
         closeLink();
         master = null;
@@ -284,6 +289,10 @@ final class ReplicaRole implements MasterLink.Owner {
             current.drop(MasterLinkLog.timedOut(current.state()));
         } else if (current.state() == MasterLink.State.CONNECTED) {
             sendAck();
+        }
+        // The master of a site needs to know that a transfer advances.
+        if (guard() != null && current.pollReceived() && (!isLinkUp() || unappliedBytes() > 0)) {
+            current.sendKeepalive();
         }
     }
 
@@ -580,6 +589,10 @@ final class ReplicaRole implements MasterLink.Owner {
         boolean psyncSent = link != null && link.psyncSent();
         linkLog.lost(reason, link != null && link.wasConnected());
         linkFailure = reason.isEmpty() ? null : reason;
+        boolean fruitless = config().protectsData() && relayedTotal == 0;
+        if (fruitless && link != null && link.hasFailedSnapshot()) {
+            backoff.onFailed(env.monotonicMs());
+        }
         link = null;
         resetStream();
         if (isFailoverInProgress()) {
@@ -590,7 +603,9 @@ final class ReplicaRole implements MasterLink.Owner {
             }
         } else if (wasInSync) {
             lostAtMs = replication.nowMs();
-            connect(true);
+            if (!fruitless) {
+                connect(true);
+            }
         }
     }
 

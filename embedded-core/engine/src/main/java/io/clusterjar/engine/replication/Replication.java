@@ -289,6 +289,11 @@ public final class Replication
         replicaRole.connectIfNeeded();
     }
 
+    /** Lets the next full resync start without the delay that earlier failures have caused. */
+    public void resetResyncBackoff() {
+        replicaRole.resetBackoff();
+    }
+
     /** Replaces the connection to the master, which may be dead. */
     public void reconnect() {
         replicaRole.reconnect();

@@ -1,16 +1,18 @@
 package io.clusterjar.engine.replication;
 
 /**
- * The delay before a replica requests another full resync after an RDB that it cannot read. Each attempt costs the
- * master a snapshot, and the next one will fail too unless a server is replaced or reconfigured.
+ * The delay before a replica requests another full resync after one that has failed. Each attempt costs the
+ * master a snapshot, and the next one will probably fail too.
  */
 final class ResyncBackoff {
     static final long FIRST_DELAY_MS = 2_000;
     static final long MAX_DELAY_MS = 60_000;
+    static final long MAX_TRANSFER_DELAY_MS = 16_000;
     static final long MAX_RELOAD_DELAY_MS = 30 * 60_000;
 
     private long delayMs;
     private long refusedAtMs;
+    private boolean failedBefore;
 
     /** Doubles the delay and returns it. */
     long onRefused(long monotonicMs) {
@@ -26,6 +28,15 @@ final class ResyncBackoff {
         return delayMs;
     }
 
+    /** Like {@link #onRefused}, but shorter and only from the second failure on, for a cause that can pass by itself. */
+    void onFailed(long monotonicMs) {
+        if (failedBefore && isDue(monotonicMs)) {
+            delayMs = Math.min(MAX_TRANSFER_DELAY_MS, Math.max(FIRST_DELAY_MS, delayMs * 2));
+            refusedAtMs = monotonicMs;
+        }
+        failedBefore = true;
+    }
+
     boolean isDue(long monotonicMs) {
         return delayMs == 0 || monotonicMs - refusedAtMs >= delayMs;
     }
@@ -36,5 +47,6 @@ final class ResyncBackoff {
 
     void reset() {
         delayMs = 0;
+        failedBefore = false;
     }
 }

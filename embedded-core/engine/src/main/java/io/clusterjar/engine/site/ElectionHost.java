@@ -210,6 +210,9 @@ final class ElectionHost implements ElectionPorts, PollLink.Receiver {
 
     @Override
     public void onResult(String id, PollResult result) {
+        if (id.equals(masterId()) && (result == NoReport.UNREACHABLE || result == NoReport.LOADING)) {
+            replication.resetResyncBackoff(); // a restart may remove the cause
+        }
         election.onResult(id, result);
     }
 

@@ -14,9 +14,9 @@ import io.clusterjar.engine.site.rules.CopyPosition;
 import io.clusterjar.engine.site.rules.MasterRules;
 import io.clusterjar.engine.site.rules.Term;
 import io.clusterjar.engine.util.NodeLog;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * Carries the messages of {@link MasterRules}. Those to the replicas are arguments of {@code REPLCONF GETACK}. They are
@@ -37,7 +37,7 @@ final class MasterFeed implements MasterRules.Feed {
     private final MasterRules rules;
     private final Waiters joiners;
     private final Runnable onTermEnded;
-    private final Set<Long> links = new HashSet<>();
+    private final Map<Long, Connection> links = new LinkedHashMap<>();
 
     MasterFeed(Engine engine, Replication replication, Copy copy, Runnable onTermEnded) {
         ServerConfig config = engine.env().config();
@@ -53,6 +53,15 @@ final class MasterFeed implements MasterRules.Feed {
         return rules;
     }
 
+    void onTick() {
+        rules.onTick();
+        links.forEach((link, replica) -> {
+            if (replica.pollKeepalive()) {
+                rules.onTransfer(link);
+            }
+        });
+    }
+
     /** Handles {@link SiteRequest#FOLLOW}, or throws a {@link CommandError} if the replica must not follow. */
     void admit(Connection replica, List<String> arguments) {
         long link = replica.id();
@@ -64,7 +73,7 @@ final class MasterFeed implements MasterRules.Feed {
                         CopyPosition.parse(arguments.get(2))));
         if (refusal != null) {
             throw new CommandError("NOMASTERLINK " + refusal.describe());
-        } else if (links.add(link)) {
+        } else if (links.put(link, replica) == null) {
             replica.onClosed(() -> {
                 links.remove(link);
                 rules.onClosed(link);
@@ -83,7 +92,7 @@ final class MasterFeed implements MasterRules.Feed {
 
     /** Returns true for the connection of a replica that was admitted to a term that has ended. */
     boolean isOutdated(Connection replica) {
-        return links.contains(replica.id()) && !rules.hasLink(replica.id());
+        return links.containsKey(replica.id()) && !rules.hasLink(replica.id());
     }
 
     @Override

@@ -179,7 +179,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
 
     @Override
     public void onCron() {
-        master.onTick();
+        feed.onTick();
         serving.onTick();
         slots.onTick();
         slotRequests.onTick();

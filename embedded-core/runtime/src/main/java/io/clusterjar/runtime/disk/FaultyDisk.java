@@ -29,7 +29,10 @@ public final class FaultyDisk implements Disk {
     private final Set<AutoCloseable> openFiles = new LinkedHashSet<>();
 
     private boolean failsFsync;
-    private boolean full;
+
+    /** The start of the names of the files that cannot grow, or null. */
+    private @Nullable String fullPrefix;
+
     private long syncMs;
     private Owner owner = new Owner() {};
     private boolean attached;
@@ -98,9 +101,13 @@ public final class FaultyDisk implements Disk {
 
     /** Makes every write fail with {@code ENOSPC}. */
     public void setFull(boolean isFull) {
-        full = isFull;
+        setFullFor(isFull ? "" : null);
     }
 
+    /** Like {@link #setFull}, but only for the files whose name has this prefix. Null ends the fault. */
+    public void setFullFor(@Nullable String prefix) {
+        fullPrefix = prefix;
+    }
     /** Sets the latency of an fsync, or 0 for none. */
     public void setSyncMs(long durationMs) {
         syncMs = durationMs;
@@ -112,7 +119,7 @@ public final class FaultyDisk implements Disk {
     }
 
     private void checkSpace(String name) {
-        if (full) {
+        if (fullPrefix != null && name.startsWith(fullPrefix)) {
             throw failure("write " + name, "No space left on device");
         }
     }

@@ -151,6 +151,16 @@ final class SiteFaults {
         repairs.add(new Firewall(site, machine, false).inject());
     }
 
+    void dropLargePackets(int machine) {
+        oracle.onHalfAlive(machine);
+        repairs.add(DataPathFaults.dropLargePackets(site, machine));
+    }
+
+    void leaveNoSpaceForSnapshots(int machine) {
+        oracle.onHalfAlive(machine);
+        repairs.add(DataPathFaults.leaveNoSpaceForSnapshots(site, machine));
+    }
+
     /** Suspends a machine and its network. Returns an action that wakes only the machine. */
     Runnable freeze(int machine) {
         site.frozen.set(machine, site.isUp(machine));

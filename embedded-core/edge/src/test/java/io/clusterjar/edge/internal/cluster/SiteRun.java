@@ -70,7 +70,7 @@ final class SiteRun {
     /** Creates a run that adds to {@code totals}. {@code bug} can be null. */
     SiteRun(long seed, InjectedBug bug, SiteOracle.Totals totals) {
         int[] shape = SHAPES[(int) (seed % SHAPES.length)];
-        firstTheme = Theme.values()[(int) (seed % Theme.values().length)];
+        firstTheme = Theme.values()[(int) (seed % Theme.countAt(seed))];
         Options options = Options.draw(seed, firstTheme, shape[1]);
         name = "seed " + seed + " (" + shape[0] + " machines, replicas=" + shape[1] + ")";
         site = new SimulatedSite(seed, shape[0], shape[0], shape[1], options.usesNames, builder -> {

@@ -58,7 +58,9 @@ class SiteSimulationTest {
         "4, a firewall drops incoming connections",
         "29, a machine boots late behind a broken link",
         "8, an operator reshards",
-        "9, an operator turns the AOF off"
+        "9, an operator turns the AOF off",
+        "100007, the links of a master drop large packets",
+        "100008, a master has no space for a snapshot"
     })
     void shouldKeepTheGuaranteeInEachTheme(long seed, String fault) throws InterruptedException {
         assertThat(checkTheme(seed, null)).as(fault).isNull();
@@ -78,7 +80,7 @@ class SiteSimulationTest {
     void shouldFindALostWriteWhenASafetyRuleIsBroken(InjectedBug bug, long firstSeed) throws InterruptedException {
         Violation found = null;
         for (long tries = 0; found == null && tries < MAX_SEARCHED_SEEDS; tries++) {
-            Violation violation = checkTheme(firstSeed + tries * SiteThemes.Theme.values().length, bug);
+            Violation violation = checkTheme(firstSeed + tries * SiteThemes.Theme.countAt(firstSeed), bug);
             found = violation != null && violation.property == Violation.Property.SAFE ? violation : null;
         }
         assertThat(found).hasMessageContaining("Write[");

@@ -21,7 +21,16 @@ final class SiteThemes {
         LATE_BOOT,
         RESHARD,
         OPERATOR,
-        LAGGING_COPY
+        LAGGING_COPY,
+        WRONG_MTU,
+        NO_SPACE_FOR_SNAPSHOT;
+
+        /** Tests pin lower seeds, so those keep their themes. */
+        private static final long FIRST_SEED_WITH_ALL = 100_000;
+
+        static int countAt(long seed) {
+            return seed < FIRST_SEED_WITH_ALL ? 11 : values().length;
+        }
     }
 
     static final int BACKLOG_BYTES = 16 * 1024;
@@ -76,6 +85,8 @@ final class SiteThemes {
             case FULL_HEAP -> lasting(() -> faults.fillHeap(home));
             case BROKEN_LINK -> lasting(this::breakLink);
             case LATE_BOOT -> lasting(this::bootLate);
+            case WRONG_MTU -> lasting(this::writeBehindAWrongMtu);
+            case NO_SPACE_FOR_SNAPSHOT -> lasting(this::cutPowerWithLittleSpace);
         };
     }
 
@@ -150,6 +161,20 @@ final class SiteThemes {
     private void hangDisk() {
         site.frozen.set(home, random.nextInt(4) > 0);
         faults.hangDisk(home);
+    }
+
+    private void writeBehindAWrongMtu() {
+        faults.dropLargePackets(home);
+        store("large", DataPathFaults.MTU_BYTES);
+    }
+
+    /** After a power cut, each replica needs a snapshot. */
+    private void cutPowerWithLittleSpace() {
+        String value = DataPathFaults.noise(DataPathFaults.SPILLING_BYTES);
+        workload.clients.call(home, workload.clients.options(true), "SET", "{" + key + "}large", value);
+        faults.leaveNoSpaceForSnapshots(home);
+        machines().forEach(faults::cutPower);
+        machines().forEach(faults::start);
     }
 
     private void breakLink() {

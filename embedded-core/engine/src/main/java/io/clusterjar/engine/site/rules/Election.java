@@ -22,6 +22,9 @@ public final class Election {
     /** Leaves time for the ten round trips of a replica's handshake on a slow link. */
     static final int RECONNECT_TICKS = 15 * Polls.TICKS_PER_SECOND;
 
+    /** The node timeouts for which a shard must have a majority before a failure to feed it is forgotten. */
+    static final int RECOVERY_TIMEOUTS = 12;
+
     private final Copy copy;
     private final MasterRules master;
     private final ElectionPorts ports;
@@ -40,6 +43,19 @@ public final class Election {
     private Ballot latestCandidate = Ballot.NONE;
     private long candidateTick;
     private long stalledTicks;
+
+    /** The time for which the replicas of this master could have connected, and no majority has received data. */
+    private long unfedTicks;
+
+    /**
+     * Positive if this copy has reached a majority as a master, but could not feed it. It then replaces no other master,
+     * so a fault that all copies share gives each one turn.
+     */
+    private long unfitTicks;
+
+    /** A master that has been out of reach can be stalled for lack of this replica, which first tries to follow it. */
+    private long patientUntilTick;
+
     private long unacknowledgedTicks;
     private boolean wasLinkUp;
 
@@ -61,6 +77,7 @@ public final class Election {
         polls.retain(List.of());
         hold.end();
         majority = false;
+        unfitTicks = 0;
         latestCandidate = Ballot.NONE;
     }
 
@@ -98,17 +115,39 @@ public final class Election {
 
     /** Does not wait for the next tick, or a master would support the very copy whose return has ended its stall. */
     private boolean isStalled() {
-        return master.isActive() ? stalledTicks >= ports.nodeTimeoutTicks() && cannotConfirm() : ports.cannotStore();
+        return master.isActive()
+                ? stalledTicks >= ports.nodeTimeoutTicks() && cannotConfirm()
+                : ports.cannotStore() || unfitTicks > 0;
     }
 
+    /** Progress means that data moves. A copy that only answers polls counts for the time that it needs to connect. */
     private boolean cannotConfirm() {
-        Term term = Objects.requireNonNull(copy.term());
         return ports.cannotStore()
-                || (!master.isFollowed() && !reachesMajority(term.members()))
-                || (master.awaitsFormerMembers() && !reachesMajority(term.former()));
+                || !isMajority(unfedTicks < ports.nodeTimeoutTicks() ? reached() : master.advancing());
+    }
+
+    private void checkProgress() {
+        unfedTicks = master.isActive() && !isMajority(master.advancing()) && isMajority(reached()) ? unfedTicks + 1 : 0;
+        stalledTicks = master.isActive() && cannotConfirm() ? stalledTicks + 1 : 0;
+        boolean failsToFeed = unfedTicks > 0 && isStalled();
+        unfitTicks = failsToFeed || (unfitTicks > 0 && !majority)
+                ? (long) RECOVERY_TIMEOUTS * ports.nodeTimeoutTicks()
+                : unfitTicks - 1;
+    }
+
+    private static boolean couldNotConnect(PollResult result) {
+        return result instanceof Report report
+                ? report.status().state() == CopyStatus.State.HELD
+                : result != NoReport.PENDING;
     }
 
     public void onResult(String id, PollResult result) {
+        if (result instanceof Report && couldNotConnect(polls.resultOf(id))) {
+            unfedTicks = 0;
+            if (id.equals(masterId)) {
+                patientUntilTick = ticks + ports.nodeTimeoutTicks();
+            }
+        }
         polls.onResult(id, result);
         hold.onResult(id, result);
         if (result instanceof Report report && !CopyPosition.areUnrelated(report.position(), copy.position())) {
@@ -141,7 +180,7 @@ public final class Election {
         }
         List<Report> reports = polls.reports(copy.position());
         boolean followed = master.isFollowed();
-        stalledTicks = master.isActive() && cannotConfirm() ? stalledTicks + 1 : 0;
+        checkProgress();
         boolean wasLed = led;
         led = isLed();
         Report leader = findLeader(reports);
@@ -194,10 +233,19 @@ public final class Election {
         return id == null ? NoReport.UNREACHABLE : polls.resultOf(id);
     }
 
-    private boolean reachesMajority(List<String> members) {
-        List<String> reached = new ArrayList<>(List.of(ports.id()));
+    private List<String> reached() {
+        List<String> reached = new ArrayList<>(master.advancing());
         polls.reports(copy.position()).forEach(report -> reached.add(report.id()));
-        return Term.hasMajority(members, reached, master.lost());
+        return reached;
+    }
+
+    /** Returns true if this master and these copies are most of the members, and of the former ones that it awaits. */
+    private boolean isMajority(List<String> others) {
+        Term term = Objects.requireNonNull(copy.term());
+        List<String> copies = new ArrayList<>(others);
+        copies.add(ports.id());
+        return Term.hasMajority(term.members(), copies, master.lost())
+                && (!master.awaitsFormerMembers() || Term.hasMajority(term.former(), copies, master.lost()));
     }
 
     private boolean isLed() {
@@ -205,7 +253,7 @@ public final class Election {
         if (ports.isMaster()) {
             return master.isActive() && !isStalled();
         } else if (result instanceof Report report) {
-            return isFollowable(report) && makesProgress(report);
+            return isFollowable(report) && (makesProgress(report) || (report.isActive() && ticks < patientUntilTick));
         }
         return result != NoReport.UNREACHABLE && result != NoReport.LOADING;
     }

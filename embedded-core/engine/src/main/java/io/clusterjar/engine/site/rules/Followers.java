@@ -1,6 +1,7 @@
 package io.clusterjar.engine.site.rules;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,9 @@ final class Followers {
     /** The lag and the silence that a replica may have. It acknowledges once a second. */
     static final int MAX_LAG_TICKS = 40;
 
+    /** The links in a row whose transfer counts as progress, although none of them has ended in an acknowledgement. */
+    static final int MAX_TRANSFERS = 2;
+
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private static final class Follower {
@@ -20,6 +24,8 @@ final class Followers {
         long offset = -1;
         long fsyncedOffset = -1;
         long progressTick = NEVER;
+        boolean transferring;
+
         /** The last tick at which the master had no more than this replica has now. */
         long currentTick = NEVER;
         /** The master's offsets at {@link #targetTick}. */
@@ -34,6 +40,10 @@ final class Followers {
     }
 
     private final Map<Long, Follower> followers = new LinkedHashMap<>();
+
+    /** The transfers that each replica has begun since it last acknowledged new data. */
+    private final Map<String, Integer> transfers = new HashMap<>();
+
     private long ticks;
 
     void add(long link, String id) {
@@ -50,6 +60,7 @@ final class Followers {
 
     void clear() {
         followers.clear();
+        transfers.clear();
     }
 
     void onTick() {
@@ -69,8 +80,11 @@ final class Followers {
         }
         long offset = ack.offset();
         long fsynced = ack.fsyncedOffset();
-        if (offset > follower.offset || offset >= masterOffset) {
+        // The first acknowledgement of a link only repeats what the replica had before.
+        if ((follower.offset >= 0 && offset > follower.offset) || offset >= masterOffset) {
             follower.progressTick = ticks;
+            follower.transferring = false;
+            transfers.remove(follower.id);
         }
         follower.durable = ack.term();
         follower.offset = offset;
@@ -81,6 +95,18 @@ final class Followers {
             follower.targetFsyncOffset = fsyncOffset;
             follower.targetTick = ticks;
         }
+    }
+
+    /** Records that a replica has got further with a snapshot or a large command, which it cannot acknowledge yet. */
+    void onTransfer(long link) {
+        Follower follower = followers.get(link);
+        if (follower == null) {
+            return;
+        }
+        if (transfers.merge(follower.id, follower.transferring ? 0 : 1, Integer::sum) <= MAX_TRANSFERS) {
+            follower.progressTick = ticks;
+        }
+        follower.transferring = true;
     }
 
     /** Returns true once if a replica that receives the stream has not been sent this term. */
@@ -109,8 +135,18 @@ final class Followers {
         return ids(follower -> follower.durable.hasMasterOf(ballot) && ticks - follower.currentTick <= MAX_LAG_TICKS);
     }
 
+    /** Returns the {@link #advancing} replicas that are past their snapshot. */
     List<String> moving() {
-        return ids(follower -> ticks - follower.progressTick <= MAX_LAG_TICKS);
+        return ids(follower -> follower.offset >= 0 && isAdvancing(follower));
+    }
+
+    /** Returns the replicas that have lately had all data, or have received more of it. */
+    List<String> advancing() {
+        return ids(this::isAdvancing);
+    }
+
+    private boolean isAdvancing(Follower follower) {
+        return ticks - follower.progressTick <= MAX_LAG_TICKS;
     }
 
     private List<String> ids(Predicate<Follower> condition) {

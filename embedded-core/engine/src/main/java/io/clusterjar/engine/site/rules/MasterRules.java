@@ -199,6 +199,11 @@ public final class MasterRules implements Quorum {
         followers.onAck(link, ack, feed.offset(), fsyncOffset);
     }
 
+    /** Records that a snapshot or a large command has advanced on a link. */
+    public void onTransfer(long link) {
+        followers.onTransfer(link);
+    }
+
     public void onTick() {
         followers.onTick();
     }
@@ -273,6 +278,11 @@ public final class MasterRules implements Quorum {
     /** Returns true if enough members to confirm a write have acknowledged this master in the last seconds. */
     boolean isFollowed() {
         return active && countMembers(withMaster(followers.moving())) >= quorum();
+    }
+
+    /** Returns the replicas that acknowledge the stream, or whose transfer advances. */
+    List<String> advancing() {
+        return followers.advancing();
     }
 
     /** Returns true while this master confirms nothing, because too few former members have stored a change. */

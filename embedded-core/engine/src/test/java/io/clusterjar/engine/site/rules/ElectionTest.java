@@ -243,10 +243,65 @@ class ElectionTest {
     }
 
     @Test
-    void shouldNotStallWhileItReachesAMajorityAndCanStore() {
+    void shouldStallAfterTwoTimeoutsWhenItsReplicasOnlyAnswerPolls() {
         serve();
         ports.answer(replica("c", OWN, ""));
+
+        assertThat(ports.ticksUntil(this::supportsOthers)).isEqualTo(2 * TIMEOUT);
+    }
+
+    @Test
+    void shouldTryToFollowAStalledMasterThatItReachesAgain() {
+        ports.answers.put("a", NoReport.UNREACHABLE);
+        ports.tick(5);
+        ports.answer(leader("1.a.3", "", true));
+        election.onResult("a", ports.answers.get("a"));
+        ports.tick(1);
+
+        assertThat(ports.ticksUntil(this::supportsOthers)).isEqualTo(TIMEOUT - 1);
+    }
+
+    @Test
+    void shouldNotExpectAHeldCopyToFollow() {
+        serve();
+        ports.answer(new PollResult.Report(
+                Values.offer(State.HELD, "0..0", OWN), replica("c", OWN, "").vote()));
+
         assertThat(ports.ticksUntil(this::supportsOthers)).isEqualTo(-1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, true", "false, false, false", "true, true, false"})
+    void shouldBeUnfitOnlyAfterItHasFailedToFeedCopiesInReach(boolean reached, boolean diskFails, boolean unfit) {
+        serve();
+        ports.answers.put("c", reached ? replica("c", OWN, "") : NoReport.UNREACHABLE);
+        ports.cannotStore = diskFails;
+        if (diskFails) {
+            ports.node.ack("c", 10, 10);
+        }
+        ports.ticksUntil(() -> election.preVote().stalled());
+        ports.cannotStore = false;
+
+        ports.answer(leader("3.c.1", "", false));
+        ports.tick(20 * TIMEOUT);
+        assertThat(ports.masterId).isEqualTo("c");
+        assertThat(election.preVote().stalled()).isEqualTo(unfit);
+
+        ports.answer(leader("3.c.1", "a", false));
+        ports.ticksUntil(election::hasMajority);
+        assertThat(ports.ticksUntil(() -> !election.preVote().stalled()))
+                .isEqualTo(unfit ? Election.RECOVERY_TIMEOUTS * TIMEOUT : 0);
+    }
+
+    @Test
+    void shouldNotStallWhileATransferAdvancesAndItCanStore() {
+        serve();
+        ports.answer(replica("c", OWN, ""));
+        assertThat(ports.ticksUntil(() -> {
+                    ports.node.master.onTransfer('c');
+                    return supportsOthers();
+                }))
+                .isEqualTo(-1);
 
         ports.cannotStore = true;
         assertThat(ports.ticksUntil(this::supportsOthers)).isEqualTo(TIMEOUT);
