@@ -194,11 +194,11 @@ final class ClusterDriver {
         return advice;
     }
 
-    /** Waits like {@link #reportUnserved}. Without confirmed replies, the shard still serves its clients. */
+    /** Leaves time to replace the master. Without confirmed replies, the shard still serves its clients. */
     private void reportUnconfirmed(@Nullable Reason problem, Observation seen) {
         confirmedAtMs = problem == null ? access.nowMs() : confirmedAtMs;
         listener.onUnconfirmed(
-                access.nowMs() - confirmedAtMs > 2 * nodeTimeoutMs ? problem : null,
+                access.nowMs() - confirmedAtMs > 3 * nodeTimeoutMs ? problem : null,
                 seen.reports().stream().anyMatch(NodeReport::confirmsReplies) ? Impact.NOT_READY : Impact.DEGRADED);
     }
 
