@@ -12,6 +12,8 @@ import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;
 import io.clusterjar.runtime.virtualnet.Pipe;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -398,5 +400,22 @@ abstract class RuntimeSuite extends LinkFaultSuite {
         connect(a, listener.address(), StreamPlane.CLIENT);
         settle();
         assertThat(runtime.query(a::hasLingeringSockets)).isFalse();
+    }
+
+    @Test
+    void shouldNotRetainLaterHostsOfAnAddressThroughAClosedListener() {
+        Net.Binding first = listen(b, StreamPlane.BUS, false);
+        List<WeakReference<NodeHost>> later = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            b.kill();
+            b = runtime.createHost("b");
+            listen(b, StreamPlane.BUS);
+            later.add(new WeakReference<>(b));
+        }
+        settle();
+        System.gc();
+
+        assertThat(later).filteredOn(host -> host.get() != null).hasSizeLessThan(5);
+        Reference.reachabilityFence(first);
     }
 }

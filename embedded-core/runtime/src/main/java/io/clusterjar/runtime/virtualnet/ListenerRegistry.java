@@ -17,13 +17,10 @@ public final class ListenerRegistry {
 
     /** Registers a listener, or returns null if the address is in use. */
     public synchronized @Nullable Entry open(Address at, StreamOwner owner, Net.StreamAcceptor acceptor) {
-        Entry entry = new Entry(canonical(at), owner, acceptor);
+        Entry entry = new Entry(entries, canonical(at), owner, acceptor);
         Entry previous = entries.get(entry.address);
         if (previous != null && previous.isOpen()) {
             return null;
-        }
-        if (previous != null) {
-            previous.successor = entry;
         }
         entries.put(entry.address, entry);
         return entry;
@@ -76,7 +73,7 @@ public final class ListenerRegistry {
 
     /** Returns a closed listener for an unknown address, so that connecting is refused. */
     public static Entry closedEntry(Address at, StreamOwner external) {
-        Entry entry = new Entry(at, external, stream -> {
+        Entry entry = new Entry(Map.of(), at, external, stream -> {
             throw new IllegalStateException("No node is listening on " + at);
         });
         entry.close();
@@ -102,13 +99,14 @@ public final class ListenerRegistry {
 
     /** A registered listener. It stays registered after it closes, so that connections to its address are refused. */
     public static final class Entry {
+        private final Map<Address, Entry> registered;
         private final Address address;
         private final StreamOwner owner;
         private Net.@Nullable StreamAcceptor acceptor;
         private volatile boolean open = true;
-        private volatile @Nullable Entry successor;
 
-        Entry(Address address, StreamOwner owner, Net.StreamAcceptor acceptor) {
+        Entry(Map<Address, Entry> registered, Address address, StreamOwner owner, Net.StreamAcceptor acceptor) {
+            this.registered = registered;
             this.address = address;
             this.owner = owner;
             this.acceptor = acceptor;
@@ -127,10 +125,7 @@ public final class ListenerRegistry {
         /** Returns the open listener that has since taken this address, or null. */
         @Nullable
         Entry successor() {
-            Entry last = this;
-            for (Entry next = successor; next != null; next = next.successor) {
-                last = next;
-            }
+            Entry last = registered.getOrDefault(address, this);
             return last.isOpen() ? last : null;
         }
 
