@@ -47,7 +47,8 @@ public final class Launcher implements AutoCloseable {
                 spec.name(),
                 runtime.seed(),
                 runtime.time().nowNsSupplier(),
-                runtime.time().epochNsSupplier());
+                runtime.time().epochNsSupplier(),
+                spec.production() ? TimelineRecorder.MAX_EVENTS_IN_PRODUCTION : TimelineRecorder.MAX_EVENTS);
         requests = new RequestRuleRegistry(this, spec);
         lifecycle = new NodeLifecycle(this, runtime, recorder, layout);
         delayedStarts = new DelayedStarts(this);

@@ -42,6 +42,7 @@ public final class NodeLifecycle {
 
     private final CompositeListener listener = new CompositeListener();
     private final DamageRecovery damage;
+    private final RepeatedWarnings failures = new RepeatedWarnings();
 
     NodeLifecycle(Launcher launcher, NodeRuntime runtime, TimelineRecorder recorder, DeploymentLayout layout) {
         this.launcher = launcher;
@@ -190,9 +191,16 @@ public final class NodeLifecycle {
         listener.onFailure(managedNode.name(), failure);
         SafeLog.log(
                 LazyLogger.of(NodeLifecycle.class),
-                failure instanceof FaultyDisk.InjectedDiskException ? Level.DEBUG : Level.ERROR,
+                failure instanceof FaultyDisk.InjectedDiskException || isCrashLoop(failure) ? Level.DEBUG : Level.ERROR,
                 managedNode.name() + ": stopped after an internal failure",
                 failure);
+    }
+
+    /** Counts a failure. An edge machine restarts its nodes without end, and reports each stop as an event too. */
+    private boolean isCrashLoop(Throwable failure) {
+        synchronized (failures) {
+            return launcher.isProduction() && failures.count(failure.toString(), 0) > RepeatedWarnings.MAX_REPEATS;
+        }
     }
 
     private void saveDownState(ManagedNode managedNode) {

@@ -28,6 +28,9 @@ public final class TimelineRecorder {
     /** Capacity for node, election and fault events. */
     public static final int MAX_EVENTS = 65_536;
 
+    /** Replaces {@link #MAX_EVENTS} on an edge machine, which shows no timeline and may have a small heap. */
+    public static final int MAX_EVENTS_IN_PRODUCTION = EventRing.CHUNK_SIZE;
+
     /** Capacity for packets and drops. */
     public static final int MAX_MESSAGES = 16_384;
 
@@ -47,12 +50,7 @@ public final class TimelineRecorder {
     private final Map<String, TimelineLane> lanes = new LinkedHashMap<>();
     private final Map<String, TimelineLane> byAddress = new HashMap<>();
     private final Map<String, TimelineLane> byId = new HashMap<>();
-    private final EventRing mainEvents = new EventRing(MAX_EVENTS, new Consumer<>() {
-        @Override
-        public void accept(RecordedEvent event) {
-            retainState(event);
-        }
-    });
+    private final EventRing mainEvents;
     private final EventRing messages = new EventRing(MAX_MESSAGES);
     private final EventRing operations = new EventRing(MAX_OPERATIONS);
     private final ArrayDeque<RecordedEvent> lines = new ArrayDeque<>();
@@ -85,6 +83,17 @@ public final class TimelineRecorder {
      * @param epochNs the current estimate of the wall-clock time at base time 0, since the Unix epoch
      */
     public TimelineRecorder(String name, @Nullable Long seed, LongSupplier nowNs, LongSupplier epochNs) {
+        this(name, seed, nowNs, epochNs, MAX_EVENTS);
+    }
+
+    /** Starts an empty recording with a capacity for node, election and fault events. */
+    public TimelineRecorder(String name, @Nullable Long seed, LongSupplier nowNs, LongSupplier epochNs, int maxEvents) {
+        this.mainEvents = new EventRing(maxEvents, new Consumer<>() {
+            @Override
+            public void accept(RecordedEvent event) {
+                retainState(event);
+            }
+        });
         this.name = name;
         this.seed = seed;
         this.nowNs = nowNs;
