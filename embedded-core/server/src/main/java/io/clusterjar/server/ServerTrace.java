@@ -9,6 +9,7 @@ import java.util.Locale;
 final class ServerTrace implements ClusterTrace {
     private final ServerLog log;
     private final Runnable updateRole;
+    private final RepeatLimiter repeats = new RepeatLimiter();
 
     /** Takes an action that updates the log's role letter, since the role can change in the middle of an iteration. */
     ServerTrace(ServerLog log, Runnable updateRole) {
@@ -24,11 +25,13 @@ final class ServerTrace implements ClusterTrace {
     @Override
     public void log(Severity severity, String text) {
         updateRole.run();
-        log.log(
+        ServerLog.Level level =
                 switch (severity) {
                     case PROGRESS, NOTICE -> ServerLog.Level.NOTICE;
                     case FAULT, WARNING -> ServerLog.Level.WARNING;
-                },
+                };
+        log.log(
+                repeats.tryAcquire(text, System.nanoTime()) ? level : ServerLog.Level.VERBOSE,
                 text.replace('\r', ' ').replace('\n', ' '));
     }
 
