@@ -115,6 +115,11 @@ public final class Machine implements AutoCloseable {
         return current == null ? Optional.empty() : current.stopCause(node);
     }
 
+    @Nullable
+    NodeSupervisor supervisor() {
+        return supervisor;
+    }
+
     public String name() {
         return settings.name();
     }

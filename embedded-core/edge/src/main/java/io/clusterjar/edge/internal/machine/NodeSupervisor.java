@@ -47,7 +47,7 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
         }
     }
 
-    private NodeSupervisor(Machine machine) {
+    NodeSupervisor(Machine machine) {
         this.machine = machine;
         for (Server node : machine.nodes()) {
             nodes.add(new Supervised(node));
@@ -127,6 +127,11 @@ final class NodeSupervisor implements DeploymentListener, AutoCloseable {
         restart(each);
         each.startedNs = System.nanoTime();
         return 0; // another node may have stopped meanwhile
+    }
+
+    /** Tries to restart every node at once. Tests call it instead of starting the thread. */
+    void restartAll() {
+        nodes.forEach(this::restart);
     }
 
     private void restart(Supervised each) {

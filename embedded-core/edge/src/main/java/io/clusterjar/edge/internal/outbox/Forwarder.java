@@ -57,15 +57,24 @@ final class Forwarder implements AutoCloseable {
     private void run() throws InterruptedException {
         try {
             while (closed.getCount() > 0) {
-                try {
-                    step();
-                } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                    thread.onHandled(e);
-                    backOff(e);
+                long delayMs = attempt();
+                if (delayMs > 0) {
+                    closed.await(delayMs, TimeUnit.MILLISECONDS);
                 }
             }
         } finally {
             central.disconnect();
+        }
+    }
+
+    /** Runs one step, and returns the delay before the next, which is 0 unless it has failed. */
+    long attempt() throws InterruptedException {
+        try {
+            step();
+            return 0;
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            thread.onHandled(e);
+            return backOff(e);
         }
     }
 
@@ -91,15 +100,15 @@ final class Forwarder implements AutoCloseable {
         }
     }
 
-    private void backOff(Throwable cause) throws InterruptedException {
+    private long backOff(Throwable cause) {
         central.disconnect();
         if (closed.getCount() == 0) {
-            return;
+            return 0;
         }
         report(cause);
         long delayMs = ThreadLocalRandom.current().nextLong(backoffMs / 2, backoffMs + 1);
         backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
-        closed.await(delayMs, TimeUnit.MILLISECONDS);
+        return delayMs;
     }
 
     /** Adds a failure to the health until a step succeeds. Other threads may call it before {@link #start}. */
