@@ -99,6 +99,23 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>test-modules</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.clusterjar</groupId>
+          <artifactId>clusterjar-test-support</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Maven Central requires a Javadoc jar. This one contains the server's manual page. -->
     <profile>
       <id>docs</id>

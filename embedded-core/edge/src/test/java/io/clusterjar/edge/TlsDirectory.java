@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
@@ -25,6 +26,12 @@ public record TlsDirectory(Path path) {
 
     public Path ca() {
         return path.resolve("ca.crt");
+    }
+
+    /** Writes a certificate for the loopback address, from a new authority. */
+    public static TlsDirectory create(Path path) throws IOException, GeneralSecurityException {
+        CertificateAuthority authority = new CertificateAuthority("test");
+        return new TlsDirectory(path).write(authority.issue("machine", List.of("127.0.0.1")), authority);
     }
 
     /** Replaces the files, one after the other. */
