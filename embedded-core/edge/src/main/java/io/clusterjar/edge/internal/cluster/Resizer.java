@@ -98,7 +98,7 @@ final class Resizer {
                         || !nodesOf(now, machine).stream().allMatch(NodeReport::knowsCluster)
                 ? ReasonCode.MISCONFIGURED.because(
                         "it has not joined. Its own peers must list itself and the machines of the cluster")
-                : unavailableMaster(now));
+                : uncountedShard(now));
         ResizeGoal last = ResizeGoal.of(seen);
         if (last != null && last.kind() == Kind.ADD && last.machine().equals(machine)) {
             return last;
@@ -259,6 +259,12 @@ final class Resizer {
                 .filter(index -> index >= 0)
                 .distinct()
                 .count();
+    }
+
+    /** A master that has lost its disk is no owner, so a goal without its shard would remove one. */
+    private @Nullable Reason uncountedShard(Observation seen) throws IOException {
+        Reason unavailable = unavailableMaster(seen);
+        return unavailable == null ? ServiceProblems.unservedSlots(seen) : unavailable;
     }
 
     private @Nullable Reason unavailableMaster(Observation seen) throws IOException {
