@@ -238,6 +238,11 @@ final class MasterLink implements StreamHandler {
         return wasConnected;
     }
 
+    /** Returns true while the master delays its reply to {@code PSYNC}, and sends keepalives instead. */
+    boolean awaitsSnapshot() {
+        return state == State.HANDSHAKE && psyncSent && owner.nowMs() - lastIoMs <= 2 * Replication.CRON_PERIOD_MS;
+    }
+
     /** Returns true if this closed link has needed a full resync, and has not completed it. */
     boolean hasFailedSnapshot() {
         return needsSnapshot && !wasConnected;

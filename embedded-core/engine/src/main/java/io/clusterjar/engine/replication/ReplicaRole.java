@@ -199,7 +199,7 @@ final class ReplicaRole implements MasterLink.Owner {
 
     void reconnect() {
         MasterLink current = link;
-        if (current != null && !current.isLoading() && !hasPendingCommands()) {
+        if (current != null && !current.isLoading() && !current.awaitsSnapshot() && !hasPendingCommands()) {
             current.drop("The master does not receive this replica's acknowledgements");
             connectIfNeeded();
         }

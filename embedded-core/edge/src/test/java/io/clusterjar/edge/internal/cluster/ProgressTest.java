@@ -111,6 +111,20 @@ class ProgressTest {
     }
 
     @Test
+    void shouldKeepAMasterWhileItsReplicasWaitForAnAofRewrite() {
+        start(false, 1000);
+        IntStream.range(0, 35).forEach(key -> shard.confirm("SET", key + "{b}", "x"));
+        assertKeepsItsMaster(() -> {
+            shard.master.execute("BGREWRITEAOF");
+            for (ClusterNode replica : List.of(shard.first, shard.second)) {
+                site.crash(site.machineOf(replica), CrashMode.POWER_LOSS);
+                site.start(site.machineOf(replica), false);
+            }
+            site.run(40_000);
+        });
+    }
+
+    @Test
     void shouldKeepAMasterWhenNewConnectionsRepairItsLinks() {
         start(false, 0);
         assertKeepsItsMaster(() -> disturbLinks("drop-open", ""));
