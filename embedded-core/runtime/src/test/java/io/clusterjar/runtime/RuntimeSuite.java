@@ -12,7 +12,6 @@ import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;
 import io.clusterjar.runtime.virtualnet.Pipe;
-import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -416,6 +415,6 @@ abstract class RuntimeSuite extends LinkFaultSuite {
         System.gc();
 
         assertThat(later).filteredOn(host -> host.get() != null).hasSizeLessThan(5);
-        Reference.reachabilityFence(first);
+        assertThat(first.address().port()).isPositive(); // keeps the listener reachable
     }
 }
