@@ -99,7 +99,8 @@ final class EventTrace implements InstanceTrace {
     @Override
     public void log(Severity severity, String text) {
         if (severity == Severity.WARNING) {
-            int count = warnings.count(text, launcher.resets());
+            long nowNs = launcher.isProduction() ? launcher.runtime().time().nowNs() : 0; // a test can skip days
+            int count = warnings.count(text, launcher.resets(), nowNs);
             String note = count == RepeatedWarnings.MAX_REPEATS ? " (further repeats are logged at DEBUG)" : "";
             log(count <= RepeatedWarnings.MAX_REPEATS ? Level.WARNING : Level.DEBUG, text + note);
         } else if (severity != Severity.PROGRESS) {

@@ -199,7 +199,8 @@ public final class NodeLifecycle {
     /** Counts a failure. An edge machine restarts its nodes without end, and reports each stop as an event too. */
     private boolean isCrashLoop(Throwable failure) {
         synchronized (failures) {
-            return launcher.isProduction() && failures.count(failure.toString(), 0) > RepeatedWarnings.MAX_REPEATS;
+            return launcher.isProduction()
+                    && failures.count(failure.toString(), 0, runtime.time().nowNs()) > RepeatedWarnings.MAX_REPEATS;
         }
     }
 

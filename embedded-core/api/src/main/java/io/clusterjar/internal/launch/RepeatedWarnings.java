@@ -2,34 +2,42 @@ package io.clusterjar.internal.launch;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Counts the warnings of one node, because a cron that retries can repeat one thousands of times in a clock advance.
  * Warnings that differ only in their numbers count as the same. Used on the node's loop or at a safepoint.
  */
 final class RepeatedWarnings {
-    /** How often the same warning is logged until the next restart or reset. */
+    /** How often the same warning is logged until the next restart, reset or quiet period. */
     static final int MAX_REPEATS = 5;
     /** The least recent warning is forgotten beyond this number. */
     static final int MAX_KINDS = 100;
 
-    private final Map<String, Integer> counts = new LinkedHashMap<>();
+    /** A warning that returns after this time belongs to a new incident, and starts its count again. */
+    static final long QUIET_NS = TimeUnit.MINUTES.toNanos(10);
+
+    private record Seen(int count, long lastNs) {}
+
+    private final Map<String, Seen> counts = new LinkedHashMap<>();
     private int resets;
 
     /**
      * Returns how often the warning has now occurred, up to {@link #MAX_REPEATS} plus one.
      *
      * @param currentResets the number of resets of the deployment; each starts the count again
+     * @param nowNs the time, or always 0 if only a reset starts the count again
      */
-    int count(String warning, int currentResets) {
+    int count(String warning, int currentResets, long nowNs) {
         if (currentResets != resets) {
             resets = currentResets;
             counts.clear();
         }
         String kind = withoutNumbers(warning);
-        Integer before = counts.remove(kind);
-        int count = before == null ? 1 : Math.min(before, MAX_REPEATS) + 1;
-        counts.put(kind, count);
+        Seen before = counts.remove(kind);
+        int count =
+                before == null || nowNs - before.lastNs() >= QUIET_NS ? 1 : Math.min(before.count(), MAX_REPEATS) + 1;
+        counts.put(kind, new Seen(count, nowNs));
         if (counts.size() > MAX_KINDS) {
             counts.remove(counts.keySet().iterator().next());
         }

@@ -28,7 +28,7 @@ public final class HeldReplies implements CallListener, CommandCheck {
     /** Every reply waits for the earlier writes, so this limits the delay that one writer causes for other clients. */
     private static final long MAX_UNCONFIRMED_BYTES = 512 * 1024;
 
-    private final UnconfirmedLog log;
+    private final NodeEnvironment env;
     private final LongSupplier unconfirmedBytes;
     private final Clients clients;
     private final BooleanSupplier isMaster;
@@ -39,7 +39,7 @@ public final class HeldReplies implements CallListener, CommandCheck {
     private long ticks;
 
     public HeldReplies(Engine engine, BooleanSupplier isMaster, LongSupplier unconfirmedBytes) {
-        log = new UnconfirmedLog(engine.env());
+        env = engine.env();
         this.unconfirmedBytes = unconfirmedBytes;
         clients = engine.clients();
         this.isMaster = isMaster;
@@ -184,7 +184,9 @@ public final class HeldReplies implements CallListener, CommandCheck {
     private void fail(List<Connection> unconfirmed, String when) {
         if (!unconfirmed.isEmpty()) {
             unconfirmed.forEach(client -> holdOf(client).fail());
-            log.onClosed(unconfirmed, when);
+            env.log()
+                    .warning("Closing " + unconfirmed.size() + " client(s) whose replies were not confirmed " + when
+                            + ", such as " + unconfirmed.get(0).remoteAddress());
         }
     }
 }

@@ -11,7 +11,6 @@ import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.profile.RdbDialect;
-import io.clusterjar.engine.util.NodeLog;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +55,6 @@ final class FullResyncs {
     private final Timers timers;
     private final RandomSource random;
     private @Nullable PendingSnapshot pending;
-    private boolean failing;
 
     FullResyncs(
             NodeEnvironment env,
@@ -194,7 +192,7 @@ final class FullResyncs {
     }
 
     private void reject(List<ReplicaLink> links, UncheckedIOException cause) {
-        logFailure("BGSAVE for replication failed: " + cause.getMessage());
+        env.log().warning("BGSAVE for replication failed: " + cause.getMessage());
         for (ReplicaLink link : List.copyOf(links)) {
             link.resetSync();
             link.sendLine(REFUSED);
@@ -243,14 +241,8 @@ final class FullResyncs {
     }
 
     private void abort(ReplicaLink link, UncheckedIOException cause) {
-        logFailure("Read error sending DB to replica: " + cause.getMessage());
+        env.log().warning("Read error sending DB to replica: " + cause.getMessage());
         link.connection().kill();
-    }
-
-    /** An edge node warns once until a transfer succeeds, because its replicas retry for as long as the fault lasts. */
-    private void logFailure(String text) {
-        env.log().log(failing ? NodeLog.Severity.FAULT : NodeLog.Severity.WARNING, text);
-        failing = env.config().protectsData();
     }
 
     private void continueTransfer(ReplicaLink link, long waitMs) {
@@ -274,7 +266,6 @@ final class FullResyncs {
     }
 
     private void onSent(ReplicaLink link, boolean hasEofMark) {
-        failing = false;
         link.endTransfer();
         if (link.rdbOnly()) {
             link.connection().closeAfterReply();

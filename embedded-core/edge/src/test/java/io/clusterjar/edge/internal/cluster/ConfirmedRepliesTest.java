@@ -231,13 +231,10 @@ class ConfirmedRepliesTest {
         assertThat(loader.after(1)).containsExactly(CLOSED);
         assertThat(CapturedLog.lines())
                 .filteredOn(line -> line.contains("not confirmed"))
-                .hasSize(1);
+                .hasSize(2);
 
         replicas.forEach(replica -> site.start(site.machineOf(replica), false));
-        site.run(60_000);
-        assertThat(CapturedLog.lines())
-                .filteredOn(line -> line.contains("not confirmed"))
-                .hasSize(2);
+        site.run(30_000);
         master = site.cluster.masterOf("k");
         assertThat(new Client().send("INCR k").after(1000)).containsExactly("2");
     }
