@@ -262,6 +262,48 @@ class ElectionTest {
     }
 
     @Test
+    void shouldStallUntilAMajorityOfTheFormerMembersHasStoredAChange() {
+        serve();
+        ports.node.master.changeMembers(ports.node.master.ballot(), ids("bde"));
+        ports.node.admit("d");
+        ports.node.ack("d", 10, 10);
+        assertThat(ports.ticksUntil(() -> election.preVote().stalled())).isEqualTo(TIMEOUT);
+
+        ports.node.master.onTransfer('c');
+        assertThat(election.preVote().stalled()).isFalse();
+    }
+
+    @Test
+    void shouldStayFitWhenItIsReplacedBeforeItStalls() {
+        serve();
+        ports.answer(replica("c", OWN, ""));
+        ports.tick(TIMEOUT);
+
+        ports.follow(ballot("3.c.1"));
+
+        assertThat(election.preVote().stalled()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
+    void shouldAssumeAForeignMasterWhenALinkHasBroughtNoPosition(boolean empty, boolean linkUp, boolean foreign) {
+        if (empty) {
+            ports.node.copy.clear();
+        }
+        ports.linkUp = linkUp;
+
+        assertThat(election.hasForeignMaster()).isEqualTo(foreign);
+    }
+
+    @Test
+    void shouldStayWithTheLaterOfTwoMasters() {
+        ports.answer(leader("3.a.1", "b", false), leader("2.c.1", "", false));
+        ports.tick(2);
+
+        assertThat(ports.masterId).isEqualTo("a");
+    }
+
+    @Test
     void shouldNotExpectAHeldCopyToFollow() {
         serve();
         ports.answer(new PollResult.Report(
