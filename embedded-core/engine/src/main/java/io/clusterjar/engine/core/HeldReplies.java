@@ -28,6 +28,9 @@ public final class HeldReplies implements CallListener, CommandCheck {
     /** Every reply waits for the earlier writes, so this limits the delay that one writer causes for other clients. */
     private static final long MAX_UNCONFIRMED_BYTES = 512 * 1024;
 
+    /** A client without a held reply may exceed that limit by one such write, so that it overtakes bulk loads. */
+    private static final long SMALL_WRITE_BYTES = 4 * 1024;
+
     private final NodeEnvironment env;
     private final LongSupplier unconfirmedBytes;
     private final Clients clients;
@@ -77,7 +80,9 @@ public final class HeldReplies implements CallListener, CommandCheck {
 
     @Override
     public @Nullable Rejection check(Request request) {
-        if (unconfirmedBytes.getAsLong() < MAX_UNCONFIRMED_BYTES || !mayThrottle(request)) {
+        if (unconfirmedBytes.getAsLong() < MAX_UNCONFIRMED_BYTES
+                || !mayThrottle(request)
+                || isSingleSmallWrite(request)) {
             return null;
         }
         Connection client = request.client();
@@ -100,6 +105,12 @@ public final class HeldReplies implements CallListener, CommandCheck {
                 && !command.has(CommandFlag.BLOCKING)
                 && (command.trait == CommandTrait.EXEC || !request.session().inTransaction())
                 && isMaster.getAsBoolean();
+    }
+
+    private static boolean isSingleSmallWrite(Request request) {
+        return !holdOf(request.client()).isHolding()
+                && !request.isRetry()
+                && request.args().encodedBytes() + request.session().transaction.queuedBytes() <= SMALL_WRITE_BYTES;
     }
 
     private void retryThrottled() {

@@ -201,6 +201,7 @@ class ConfirmedRepliesTest {
 
             assertThat(new Client().send("SET b 1").after(1)).containsExactly("MOVED");
             assertThat(new Client().send("GET k").after(1200)).containsExactly("1");
+            assertThat(new Client().send("INCR k").after(1200)).containsExactly("2");
             site.run(20_000);
             loaders.forEach(loader ->
                     assertThat(loader.after(1)).hasSize(1400 / writers).containsOnly("OK"));
@@ -214,8 +215,8 @@ class ConfirmedRepliesTest {
                 site.cluster.network().allLinks().on(Plane.REPLICATION).bandwidth(2_000_000)) {
             new Client().send(bulkLoad(1000));
 
-            assertThat(new Client().send("INCR k").after(1000)).containsExactly("2");
-            assertThat(new Client().send("MULTI;INCR k;INCR k;EXEC").after(1000))
+            assertThat(new Client().send("INCR k;INCR k").after(1000)).containsExactly("2", "3");
+            assertThat(new Client().send("MULTI;" + bulkLoad(2) + ";EXEC").after(1000))
                     .endsWith("Array");
         }
     }
@@ -227,7 +228,7 @@ class ConfirmedRepliesTest {
         Client loader = new Client().send(bulkLoad(100));
         site.run(1000);
 
-        assertThat(new Client().send("INCR k").after(10_500)).containsExactly(CLOSED);
+        assertThat(new Client().send("SET k " + "x".repeat(5000)).after(10_500)).containsExactly(CLOSED);
         assertThat(loader.after(1)).containsExactly(CLOSED);
         assertThat(CapturedLog.lines())
                 .filteredOn(line -> line.contains("not confirmed"))
