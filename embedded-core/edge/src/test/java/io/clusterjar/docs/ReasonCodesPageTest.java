@@ -205,7 +205,7 @@ class ReasonCodesPageTest {
                         "A shard has a master, but too few current copies to confirm a write",
                         "Not with `--confirm-replies`",
                         "Start the missing machines, or wait for a resync. Otherwise check the MTU, and that each disk"
-                                + " has space for a snapshot.");
+                                + " has space for a snapshot. Begin with the master's machine.");
             case UNKNOWN ->
                 row(
                         "Only in `status`: the machine runs a release without codes, or the server reports no health",

@@ -154,6 +154,14 @@ class ProgressTest {
             assertThat(site.health(machine).reasonCodes()).contains("WRITES_UNCONFIRMED");
             assertThat(site.health(machine).isReady()).isEqualTo(!confirmsReplies);
         }
+        int faulty = site.machineOf(master);
+        IntStream.range(0, 3).filter(machine -> machine != faulty).forEach(machine -> repairs.get(machine)
+                .run());
+        site.crash(faulty, CrashMode.PROCESS);
+        site.run(10_000);
+        site.start(faulty, false);
+        site.run(10_000);
+        assertThat(confirms(site.cluster.masterOf("{b}"))).as(site::describe).isTrue();
         repairs.forEach(Runnable::run);
         shard.await(() -> IntStream.range(0, 3).allMatch(site::isClean));
     }
