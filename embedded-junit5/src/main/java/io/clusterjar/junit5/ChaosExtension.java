@@ -83,7 +83,7 @@ final class ChaosExtension implements InvocationInterceptor, AfterTestExecutionC
     }
 
     /** Returns the nearest annotation: on the method, its class or an enclosing class. */
-    private static Optional<RedisChaos> find(ExtensionContext context) {
+    static Optional<RedisChaos> find(ExtensionContext context) {
         return AnnotationSupport.findAnnotation(context.getElement(), RedisChaos.class)
                 .or(() -> context.getParent().flatMap(ChaosExtension::find));
     }

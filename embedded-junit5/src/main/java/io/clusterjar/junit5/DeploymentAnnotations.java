@@ -1,6 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.frameworks.DeploymentMode;
+import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
@@ -23,6 +25,8 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
  * JUnit's own search would give a standalone subclass the cluster annotation of its parent as well.
  */
 final class DeploymentAnnotations {
+    private static final Namespace NAMESPACE = Namespace.create(DeploymentAnnotations.class);
+
     private DeploymentAnnotations() {}
 
     /** A deployment request and the context of the class or method that declares it. */
@@ -63,23 +67,37 @@ final class DeploymentAnnotations {
         return outermost;
     }
 
-    /** Throws if a life cycle method has one of our annotations, because JUnit ignores extensions there. */
-    static void requireNoneOnLifeCycleMethods(Class<?> testClass) {
+    /** Warns if a life cycle method has one of our annotations, because JUnit ignores extensions there. */
+    static void checkLifeCycleMethods(ExtensionContext context) {
+        Class<?> testClass = context.getRequiredTestClass();
         for (Class<? extends Annotation> phase :
                 List.of(BeforeAll.class, BeforeEach.class, AfterEach.class, AfterAll.class)) {
             for (Method method :
                     AnnotationSupport.findAnnotatedMethods(testClass, phase, HierarchyTraversalMode.TOP_DOWN)) {
-                requireNoneOn(method);
+                check(method, context);
             }
         }
     }
 
-    private static void requireNoneOn(Method lifeCycleMethod) {
+    private static void check(Method lifeCycleMethod, ExtensionContext context) {
         List<Annotation> found = new ArrayList<>();
+        AnnotationSupport.findAnnotation(lifeCycleMethod, RedisChaos.class).ifPresent(found::add);
         collect(lifeCycleMethod, found, new HashSet<>());
-        if (!found.isEmpty() || AnnotationSupport.isAnnotated(lifeCycleMethod, RedisChaos.class)) {
-            throw new ExtensionConfigurationException((found.isEmpty() ? "@RedisChaos" : text(found.get(0)))
-                    + " has no effect on " + lifeCycleMethod + "; move it to a test method or the test class");
+        for (Annotation annotation : found) {
+            String message = text(annotation) + " has no effect on " + lifeCycleMethod
+                    + "; move it to a test method or the test class";
+            System.getLogger("io.clusterjar.junit5").log(Level.WARNING, message);
+            if (annotation instanceof RedisChaos) {
+                context.getStore(NAMESPACE).put(RedisChaos.class, message);
+            }
+        }
+    }
+
+    /** Throws if a test would run without faults, because its only {@link RedisChaos} is on a life cycle method. */
+    static void requireChaosOnTest(ExtensionContext test) {
+        String message = test.getStore(NAMESPACE).get(RedisChaos.class, String.class);
+        if (message != null && ChaosExtension.find(test).isEmpty()) {
+            throw new ExtensionConfigurationException(message);
         }
     }
 

@@ -59,7 +59,7 @@ abstract sealed class DeploymentExtension
         if (declared == null) {
             return;
         }
-        DeploymentAnnotations.requireNoneOnLifeCycleMethods(context.getRequiredTestClass());
+        DeploymentAnnotations.checkLifeCycleMethods(context);
         DeploymentHolder running = DeploymentStore.running(context, declared).orElse(null);
         if (running != null && hasBeforeAll(context.getRequiredTestClass())) {
             running.resetIfUsed();
@@ -114,6 +114,7 @@ abstract sealed class DeploymentExtension
         if (SimulatedClusterExtension.isSimulated(context)) {
             return;
         }
+        DeploymentAnnotations.requireChaosOnTest(context);
         if (constructorWasInjected
                 && DeploymentAnnotations.find(context)
                         .filter(declared -> declared.context().getTestMethod().isPresent())

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -18,13 +19,19 @@ import org.springframework.test.context.support.DefaultBootstrapContext;
 import org.springframework.test.context.support.DefaultTestContextBootstrapper;
 import org.springframework.util.ReflectionUtils;
 
-/** Fails a test class in which one of our annotations would have no effect. */
+/** Fails a test class that would run without the cleanup or the faults that it asks for. */
 final class AnnotationCheck {
+    private static final String IMPORT = "org.springframework.context.annotation.Import";
+    private static final String TEST_CONFIGURATION = "org.springframework.boot.test.context.TestConfiguration";
+
     /** The attributes that name configuration classes, by annotation. */
     private static final Map<String, String> REFERENCES = Map.of(
-            "org.springframework.context.annotation.Import", "value",
-            "org.springframework.test.context.ContextConfiguration", "classes",
-            "org.springframework.boot.test.context.SpringBootTest", "classes");
+            IMPORT,
+            "value",
+            "org.springframework.test.context.ContextConfiguration",
+            "classes",
+            "org.springframework.boot.test.context.SpringBootTest",
+            "classes");
 
     private AnnotationCheck() {}
 
@@ -46,7 +53,7 @@ final class AnnotationCheck {
     static void requireChaosOnTests(Class<?> testClass) {
         Stream.<AnnotatedElement>concat(
                         withConfigurations(testClass).stream().skip(1),
-                        Arrays.stream(ReflectionUtils.getAllDeclaredMethods(testClass))
+                        Arrays.stream(ReflectionUtils.getUniqueDeclaredMethods(testClass))
                                 .filter(AnnotationCheck::isLifeCycle))
                 .filter(element -> AnnotatedElementUtils.hasAnnotation(element, EmbeddedRedisChaos.class))
                 .findFirst()
@@ -80,21 +87,41 @@ final class AnnotationCheck {
         return null;
     }
 
-    /** Returns the test class, and then the configuration classes that it names or contains. */
+    /** Returns the test class, and then the configuration classes that its context is certain to load. */
     private static Set<Class<?>> withConfigurations(Class<?> testClass) {
         Set<Class<?>> found = new LinkedHashSet<>();
         addWithReferences(testClass, found);
         Arrays.stream(testClass.getDeclaredClasses())
                 .filter(nested -> AnnotatedElementUtils.hasAnnotation(nested, Configuration.class))
+                .filter(nested ->
+                        !namesConfiguration(testClass) || AnnotatedElementUtils.isAnnotated(nested, TEST_CONFIGURATION))
+                .filter(AnnotationCheck::isUnconditional)
                 .forEach(nested -> addWithReferences(nested, found));
         return found;
     }
 
+    /** Returns true if explicit classes replace the nested ones. */
+    private static boolean namesConfiguration(Class<?> testClass) {
+        return REFERENCES.entrySet().stream()
+                .anyMatch(it -> !it.getKey().equals(IMPORT)
+                        && referenced(testClass, it.getKey(), it.getValue())
+                                .findAny()
+                                .isPresent());
+    }
+
+    private static boolean isUnconditional(Class<?> type) {
+        return !AnnotatedElementUtils.isAnnotated(type, Conditional.class);
+    }
+
+    private static Stream<Class<?>> referenced(Class<?> type, String annotation, String attribute) {
+        return MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY).stream(annotation)
+                .flatMap(it -> Arrays.stream(it.getClassArray(attribute)));
+    }
+
     private static void addWithReferences(Class<?> type, Set<Class<?>> found) {
         if (found.add(type)) {
-            MergedAnnotations annotations = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY);
-            REFERENCES.forEach((name, attribute) -> annotations.stream(name)
-                    .flatMap(annotation -> Arrays.stream(annotation.getClassArray(attribute)))
+            REFERENCES.forEach((name, attribute) -> referenced(type, name, attribute)
+                    .filter(AnnotationCheck::isUnconditional)
                     .forEach(named -> addWithReferences(named, found)));
         }
     }

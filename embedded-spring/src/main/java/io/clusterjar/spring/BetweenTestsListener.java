@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import org.springframework.core.Ordered;
 import org.springframework.test.context.TestContext;
@@ -31,10 +32,13 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
                 cleanup.beforeTest(mode);
             } else if (!DeploymentAnnotation.findAll(test.getTestClass(), TestAnnotations::find)
                     .isEmpty()) {
-                throw new IllegalStateException(
-                        "The annotation on " + test.getTestClass().getName()
-                                + " has started no Redis, because the context was loaded without the default customizers. Set"
-                                + " mergeMode = MERGE_WITH_DEFAULTS in @ContextCustomizerFactories");
+                String message = "The annotation on " + test.getTestClass().getName()
+                        + " has started no Redis, because the context was loaded without the default customizers. Set"
+                        + " mergeMode = MERGE_WITH_DEFAULTS in @ContextCustomizerFactories";
+                if (CleanupSettings.of(test).isExclusive()) {
+                    throw new IllegalStateException(message);
+                }
+                System.getLogger("io.clusterjar.spring").log(Level.WARNING, message);
             }
         }
     }

@@ -4,6 +4,8 @@ import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.DeclaredChaos;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.test.context.TestContext;
@@ -24,20 +26,22 @@ final class ChaosListener implements TestExecutionListener, Ordered {
         return ORDER;
     }
 
+    /** Returns the annotation that applies to a test. */
+    static @Nullable EmbeddedRedisChaos find(Class<?> testClass, Method method) {
+        EmbeddedRedisChaos onMethod = AnnotatedElementUtils.findMergedAnnotation(method, EmbeddedRedisChaos.class);
+        return onMethod != null ? onMethod : TestAnnotations.find(testClass, EmbeddedRedisChaos.class);
+    }
+
     @Override
     public void beforeTestExecution(TestContext test) {
-        if (!checked
-                && test.hasApplicationContext()
-                && test.getApplicationContext().containsBean(DeploymentBeans.NAME)) {
-            AnnotationCheck.requireChaosOnTests(test.getTestClass());
-            checked = true;
-        }
-        EmbeddedRedisChaos declared =
-                AnnotatedElementUtils.findMergedAnnotation(test.getTestMethod(), EmbeddedRedisChaos.class);
+        EmbeddedRedisChaos declared = find(test.getTestClass(), test.getTestMethod());
         if (declared == null) {
-            declared = TestAnnotations.find(test.getTestClass(), EmbeddedRedisChaos.class);
-        }
-        if (declared == null) {
+            if (!checked
+                    && test.hasApplicationContext()
+                    && test.getApplicationContext().containsBean(DeploymentBeans.NAME)) {
+                AnnotationCheck.requireChaosOnTests(test.getTestClass());
+                checked = true;
+            }
             return;
         }
         RedisDeployment deployment = DeploymentBeans.deploymentIn(test.getApplicationContext());

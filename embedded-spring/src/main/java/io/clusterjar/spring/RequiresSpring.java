@@ -1,38 +1,89 @@
 package io.clusterjar.spring;
 
+import io.clusterjar.spring.CallbackRecorder.Callback;
+import java.lang.System.Logger.Level;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.List;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * Fails a Jupiter test that has one of our annotations, but does not run with Spring. A separate annotation for the same
- * reason as {@link LocksContext}.
+ * Checks a Jupiter test that has one of our annotations, but not Spring's extension. It fails if it has passed without
+ * the cleanup or the faults that it asks for. A separate annotation for the same reason as {@link LocksContext}.
  */
 @Target(ElementType.ANNOTATION_TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RequiresSpring.Check.class)
 @interface RequiresSpring {
-    /** Looks for Spring's extension in the annotations, and for its state in case it was registered in another way. */
-    final class Check implements BeforeEachCallback {
+    /** Runs after the test, which can start Spring itself. */
+    final class Check implements AfterEachCallback {
+        private final AtomicBoolean warned = new AtomicBoolean();
+
         @Override
-        public void beforeEach(ExtensionContext context) {
-            Class<?> testClass = context.getRequiredTestClass();
-            if (context.getStore(Namespace.create(SpringExtension.class)).get(testClass) == null
-                    && context.getRequiredTestInstances().getAllInstances().stream()
-                            .noneMatch(Check::declaresSpring)) {
-                throw new ExtensionConfigurationException("The annotations of io.clusterjar.spring have no effect in "
-                        + testClass.getName() + ", because it is not a Spring test. Add @SpringBootTest, or use"
-                        + " @RedisCluster, @RedisStandalone, @RedisSentinel and @RedisChaos of clusterjar-junit5");
+        public void afterEach(ExtensionContext context) {
+            if (hasSpringExtension(context)) {
+                return;
             }
+            Set<Callback> callbacks =
+                    CallbackRecorder.of(context.getRequiredTestInstances().getAllInstances());
+            boolean passed = context.getExecutionException().isEmpty();
+            if (callbacks.isEmpty()) {
+                String message = "The annotations of io.clusterjar.spring have no effect in "
+                        + context.getRequiredTestClass().getName()
+                        + ", because it is not a Spring test. Add @SpringBootTest, or use"
+                        + " @RedisCluster, @RedisStandalone, @RedisSentinel and @RedisChaos of clusterjar-junit5";
+                if (passed && hasChaos(context) && !inheritsChaosWithDeployment(context)) {
+                    throw new ExtensionConfigurationException(message);
+                }
+                if (!warned.getAndSet(true)) {
+                    System.getLogger("io.clusterjar.spring").log(Level.WARNING, message);
+                }
+            } else if (passed) {
+                if (!callbacks.contains(Callback.BEFORE_METHOD)
+                        && CleanupSettings.of(context.getRequiredTestClass()).mode() != BetweenTests.KEEP) {
+                    throw missingCallback(context, "betweenTests", "beforeTestMethod");
+                }
+                if (!callbacks.contains(Callback.BEFORE_EXECUTION) && hasChaos(context)) {
+                    throw missingCallback(context, "@EmbeddedRedisChaos", "beforeTestExecution and afterTestExecution");
+                }
+            }
+        }
+
+        private static RuntimeException missingCallback(ExtensionContext context, String feature, String methods) {
+            return new ExtensionConfigurationException(feature + " had no effect in "
+                    + context.getRequiredTestClass().getName() + ". Call " + methods
+                    + " on its TestContextManager, or use SpringExtension");
+        }
+
+        private static boolean hasChaos(ExtensionContext context) {
+            return ChaosListener.find(context.getRequiredTestClass(), context.getRequiredTestMethod()) != null;
+        }
+
+        /** Returns true if the faults are inherited, and meant for a deployment that this test does not start. */
+        private static boolean inheritsChaosWithDeployment(ExtensionContext context) {
+            Class<?> testClass = context.getRequiredTestClass();
+            return !MergedAnnotations.from(context.getRequiredTestMethod()).isPresent(EmbeddedRedisChaos.class)
+                    && !MergedAnnotations.from(testClass).isPresent(EmbeddedRedisChaos.class)
+                    && !DeploymentAnnotation.findAll(testClass, TestAnnotations::find)
+                            .isEmpty();
+        }
+
+        /** Looks for the extension in the annotations, and for its state in case it was registered in another way. */
+        private static boolean hasSpringExtension(ExtensionContext context) {
+            return context.getStore(Namespace.create(SpringExtension.class)).get(context.getRequiredTestClass()) != null
+                    || context.getRequiredTestInstances().getAllInstances().stream()
+                            .anyMatch(Check::declaresSpring);
         }
 
         private static boolean declaresSpring(Object instance) {

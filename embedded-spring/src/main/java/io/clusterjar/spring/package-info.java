@@ -82,6 +82,9 @@
  *       properties.
  *   <li>With {@code @TestExecutionListeners} but without {@code MERGE_WITH_DEFAULTS}, a class with a cleanup,
  *       {@code failOnFaultsLeft} or chaos fails. Any other class gets no failure report.
+ *   <li>A test with its own {@code TestContextManager} must call its {@code before} and {@code after} methods to get a
+ *       cleanup, {@code failOnFaultsLeft} or chaos. In a Jupiter test without Spring, a deployment annotation only logs
+ *       a warning.
  *   <li>If the annotation is on a configuration class, a test class that cleans up can overlap with parallel tests on
  *       its deployment.
  *   <li>A test class can have only one of the deployment annotations, including inherited ones.

@@ -7,19 +7,28 @@ import io.clusterjar.junit5.RedisStandalone;
 import io.clusterjar.spring.BetweenTests;
 import io.clusterjar.spring.EmbeddedRedisChaos;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Profile;
+import org.springframework.test.context.BootstrapWith;
 import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.ContextCustomizerFactory;
+import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestExecutionListeners;
 import org.springframework.test.context.TestExecutionListeners.MergeMode;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import org.springframework.test.context.support.DefaultTestContextBootstrapper;
 import org.springframework.test.context.support.DependencyInjectionTestExecutionListener;
 
-/** An annotation takes effect, or the test fails with the remedy. */
+/** A test fails if it lacks the cleanup or the faults that it asks for, but not for an unused annotation. */
 class IneffectiveAnnotationTest {
     abstract static class Case {
         @Test
@@ -83,20 +92,117 @@ class IneffectiveAnnotationTest {
         void setUp() {}
     }
 
+    @EmbeddedRedisChaos
+    static class RedundantChaosInSetUp extends ChaosInSetUp {}
+
+    @EmbeddedRedisChaos
+    static class RedundantChaosInConfiguration extends ChaosInConfiguration {}
+
+    static class OverriddenSetUp extends ChaosInSetUp {
+        @Override
+        void setUp() {}
+    }
+
+    @RedisChaos
+    static class RedundantJunitChaos extends JunitChaosInSetUp {}
+
+    @RedisStandalone
+    static class RedundantJunitRedis extends Case {
+        @BeforeEach
+        @RedisStandalone
+        void setUp() {}
+    }
+
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET)
+    @EmbeddedRedisChaos
+    abstract static class Annotated extends Case {}
+
+    static class InheritsUnused extends Annotated {}
+
+    @EmbeddedRedisChaos
+    static class OwnChaosWithoutSpring extends Annotated {}
+
+    @RedisStandalone
+    static class SpringChaosOnJunitRedis extends ChaosWithoutSpring {}
+
+    static class UnusedConfiguration extends OwnListeners {
+        @Configuration
+        static class Unused extends Strict {}
+    }
+
+    @Profile("inactive")
+    static class Inactive extends Strict {}
+
+    @ContextConfiguration(classes = Inactive.class)
+    static class InactiveConfiguration extends OwnListeners {}
+
+    static class NoCustomizers extends DefaultTestContextBootstrapper {
+        @Override
+        protected List<ContextCustomizerFactory> getContextCustomizerFactories() {
+            return List.of();
+        }
+    }
+
+    @BootstrapWith(NoCustomizers.class)
+    @EmbeddedRedisStandalone
+    static class WithoutCustomizers extends SpringCase {}
+
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET)
+    static class CleanupWithoutCustomizers extends WithoutCustomizers {}
+
+    @ContextConfiguration(classes = Object.class)
+    @EmbeddedRedisStandalone
+    static class OwnManager extends Case {
+        final TestContextManager manager = new TestContextManager(getClass());
+
+        @BeforeEach
+        void prepare() throws Exception {
+            manager.prepareTestInstance(this);
+        }
+    }
+
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET)
+    static class OwnManagerSkipsCleanup extends OwnManager {}
+
+    @EmbeddedRedisChaos
+    static class OwnManagerSkipsChaos extends OwnManager {}
+
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.RESET)
+    @EmbeddedRedisChaos
+    static class CompleteManager extends OwnManager {
+        @BeforeEach
+        void before(TestInfo test) throws Exception {
+            manager.beforeTestMethod(this, test.getTestMethod().orElseThrow());
+            manager.beforeTestExecution(this, test.getTestMethod().orElseThrow());
+        }
+
+        @AfterEach
+        void after(TestInfo test) throws Exception {
+            manager.afterTestExecution(this, test.getTestMethod().orElseThrow(), null);
+            manager.afterTestMethod(this, test.getTestMethod().orElseThrow(), null);
+        }
+    }
+
     private static void assertFails(Class<?> type, String remedy) {
         assertThat(Cases.failures(type)).hasSize(1).allSatisfy(it -> assertThat(it)
                 .hasMessageContaining(remedy));
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {WithChaos.class, WithCleanup.class, WithStrictConfiguration.class})
-    void shouldFailWhenTheDefaultListenersAreReplaced(Class<?> type) {
+    @ValueSource(
+            classes = {
+                WithChaos.class,
+                WithCleanup.class,
+                WithStrictConfiguration.class,
+                CleanupWithoutCustomizers.class
+            })
+    void shouldFailWhenTheDefaultsAreReplaced(Class<?> type) {
         assertFails(type, "MERGE_WITH_DEFAULTS");
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {ChaosWithoutSpring.class, RedisWithoutSpring.class})
-    void shouldFailWhenTheClassIsNoSpringTest(Class<?> type) {
+    @ValueSource(classes = {ChaosWithoutSpring.class, OwnChaosWithoutSpring.class, SpringChaosOnJunitRedis.class})
+    void shouldFailWhenChaosIsOutsideASpringTest(Class<?> type) {
         assertFails(type, "Add @SpringBootTest");
     }
 
@@ -107,8 +213,39 @@ class IneffectiveAnnotationTest {
     }
 
     @Test
-    void shouldPassWhenTheAnnotationTakesEffect() {
-        assertThat(Cases.failures(NeedsNoListener.class, Merged.class, RegisteredSpring.class))
-                .isEmpty();
+    void shouldFailWhenAnOwnManagerOmitsTheCallback() {
+        assertFails(OwnManagerSkipsCleanup.class, "beforeTestMethod");
+        assertFails(OwnManagerSkipsChaos.class, "beforeTestExecution");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                NeedsNoListener.class,
+                Merged.class,
+                RegisteredSpring.class,
+                OwnManager.class,
+                CompleteManager.class
+            })
+    void shouldPassWhenTheAnnotationTakesEffect(Class<?> type) {
+        assertThat(Cases.failures(type)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                RedisWithoutSpring.class,
+                InheritsUnused.class,
+                WithoutCustomizers.class,
+                UnusedConfiguration.class,
+                InactiveConfiguration.class,
+                OverriddenSetUp.class,
+                RedundantChaosInSetUp.class,
+                RedundantChaosInConfiguration.class,
+                RedundantJunitChaos.class,
+                RedundantJunitRedis.class
+            })
+    void shouldPassWhenTheAnnotationIsUnusedOrRedundant(Class<?> type) {
+        assertThat(Cases.failures(type)).isEmpty();
     }
 }
