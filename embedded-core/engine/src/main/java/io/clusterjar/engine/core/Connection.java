@@ -329,7 +329,7 @@ public final class Connection implements StreamHandler {
      */
     public RespWriter pushOut() {
         clients.markPending(this);
-        return clients.isRunning(this) ? pushes.out(out.version()) : out;
+        return clients.isRunning(this) || isInLongRunningCommand() ? pushes.out(out.version()) : out;
     }
 
     /**
@@ -340,9 +340,15 @@ public final class Connection implements StreamHandler {
         return isMuted() ? pushOut() : reply;
     }
 
-    /** Appends the pushes that were buffered during the client's own command. */
+    /** Appends the pushes that were buffered during the client's own command, unless it has only paused. */
     void appendPushes() {
-        pushes.moveTo(out);
+        if (!isInLongRunningCommand()) {
+            pushes.moveTo(out);
+        }
+    }
+
+    private boolean isInLongRunningCommand() {
+        return blocking != null && blocking.isLongRunningCommand();
     }
 
     boolean isMuted() {

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares {@code BUSY} replies and the killing of long-running scripts with redis-server. */
 @BesideRedis("--busy-reply-threshold 50")
@@ -111,6 +113,26 @@ class LongScriptsLikeRedisTest {
                 RespClient embeddedClient = connect(embedded.port());
                 RespClient real = redis.connect()) {
             assertThat(embeddedClient.call("EVAL", script, "0")).isEqualTo(real.call("EVAL", script, "0"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis.call('PUBLISH', 'news', 'x')", "redis.call('SET', 'tracked', 'x')"})
+    void shouldSendItsOwnPushAfterTheReplyWhenAScriptPauses(String push) throws IOException {
+        String script = push + " local start = redis.call('TIME')[2] "
+                + "repeat until redis.call('TIME')[2] ~= start return 7"; // TIME advances once the script is busy
+        try (EmbeddedRedis embedded = EmbeddedRedis.builder()
+                        .config("busy-reply-threshold", "50")
+                        .start();
+                RespClient embeddedClient = connect(embedded.port());
+                RespClient real = redis.connect()) {
+            for (RespClient client : List.of(real, embeddedClient)) {
+                for (String request : List.of("HELLO 3", "SUBSCRIBE news", "CLIENT TRACKING ON", "GET tracked")) {
+                    client.call(request.split(" "));
+                }
+                assertThat(client.call("EVAL", script, "0")).isEqualTo(":7\r\n");
+            }
+            assertThat(embeddedClient.read()).isEqualTo(real.read());
         }
     }
 
