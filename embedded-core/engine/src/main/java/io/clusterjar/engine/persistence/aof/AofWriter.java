@@ -54,6 +54,10 @@ final class AofWriter implements ConfigListener {
     private long writtenBytes;
     private long fsyncedBytes;
     private long fsyncedOffset = -1;
+
+    /** The replication offset when the file was opened, and thus of a base that was started with it. */
+    private long openedAtOffset = -1;
+
     private boolean always;
     private boolean everySecond;
     /** True while an fsync of the open file is in progress. */
@@ -199,6 +203,7 @@ final class AofWriter implements ConfigListener {
         bytesInBase = buffer.length();
         long bytesBefore = writtenBytes;
         file = next;
+        openedAtOffset = role.replicationOffset();
         writtenBytes = lengthBytes;
         fsyncedBytes = 0; // a killed process may have left bytes that are only in the page cache
         if (!always && !everySecond && config.siteCopies() > 0) {
@@ -210,6 +215,9 @@ final class AofWriter implements ConfigListener {
 
     /** Handles the end of the rewrite that started with the open file. */
     void onRewriteEnded(boolean succeeded) {
+        if (succeeded) {
+            markBaseFsynced();
+        }
         if (bytesInBase == 0) {
             return;
         }
@@ -631,6 +639,17 @@ final class AofWriter implements ConfigListener {
     private void markAllFsynced() {
         if (buffer.length() == 0 && (always || everySecond || isUrgent())) {
             advanceFsyncedOffset(role.replicationOffset());
+        }
+    }
+
+    /**
+     * Counts an installed base under {@code appendfsync no}, where no later fsync would. A site's offset also covers the
+     * term in the open file, so it waits for the fsync of that file.
+     */
+    private void markBaseFsynced() {
+        if (file != null && !always && !everySecond && config.siteCopies() == 0 && openedAtOffset > fsyncedOffset) {
+            fsyncedOffset = openedAtOffset;
+            onFsynced.onAofFsynced();
         }
     }
 

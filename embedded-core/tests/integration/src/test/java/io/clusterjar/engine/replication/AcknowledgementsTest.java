@@ -33,6 +33,26 @@ class AcknowledgementsTest {
         assertThat(client.call("WAITAOF 1 0 0")).startsWith("-ERR WAITAOF cannot be used when numlocal is set");
     }
 
+    @Test
+    void shouldAcknowledgeAFullSyncAsFsyncedWhenAppendfsyncIsNo() {
+        Node master = fixture.node("master");
+        fixture.node("first").replicateFrom(master);
+        Node replica = fixture.node("second");
+        assertThat(replica.call("CONFIG SET appendonly yes appendfsync no")).isEqualTo("+OK\r\n");
+        Client client = master.client();
+        client.call("SET a 1");
+        assertThat(client.call("WAITAOF 0 1 0")).isEmpty();
+
+        replica.replicateFrom(master);
+        fixture.advance(3000);
+        assertThat(client.text()).isEqualTo("*2\r\n:0\r\n:1\r\n");
+
+        client.call("SET a 2");
+        assertThat(client.call("WAITAOF 0 1 3000")).isEmpty();
+        fixture.advance(3000);
+        assertThat(client.text()).isEqualTo("*2\r\n:0\r\n:0\r\n");
+    }
+
     /** A deletion by active expiry does not count as a write of the next client. */
     @Test
     void shouldWaitForNoDeletionsButItsOwn() {

@@ -86,6 +86,30 @@ class AofCommandsLikeRedisTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"BGREWRITEAOF", "CONFIG SET appendonly no; CONFIG SET appendonly yes"})
+    void shouldCountOnlyTheRewrittenDataAsFsyncedWhenAppendfsyncIsNo(String rewrite) throws IOException {
+        try (RealRedis redis = RealRedis.start("--appendonly", "yes", "--appendfsync", "no");
+                RespClient real = redis.connect();
+                EmbeddedRedis embedded = EmbeddedRedis.builder()
+                        .config("appendonly", "yes")
+                        .config("appendfsync", "no")
+                        .start();
+                RespClient ours =
+                        new RespClient(new Socket(embedded.initialMaster().host(), embedded.port()))) {
+            for (RespClient client : List.of(real, ours)) {
+                List.of(("SET k v; " + rewrite).split("; ")).forEach(it -> client.call(it.split(" ")));
+                assertThat(client.call("WAITAOF", "1", "0", "8000")).isEqualTo("*2\r\n:1\r\n:0\r\n");
+                awaitAofInfo(client);
+
+                client.call("CONFIG", "SET", "rdb-key-save-delay", "100000");
+                List.of((rewrite + "; SET k during").split("; ")).forEach(it -> client.call(it.split(" ")));
+                awaitAofInfo(client);
+                assertThat(client.call("WAITAOF", "1", "0", "1")).isEqualTo("*2\r\n:0\r\n:0\r\n");
+            }
+        }
+    }
+
     /** Starts with a legacy single-file AOF, which is loaded on request and otherwise left in place. */
     @ParameterizedTest
     @ValueSource(
