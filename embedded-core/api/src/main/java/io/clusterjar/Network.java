@@ -304,7 +304,7 @@ public final class Network {
         }
 
         /**
-         * Limits the bandwidth.
+         * Limits the bandwidth. To stop all traffic, use {@link #cut}.
          *
          * @param bytesPerSecond bytes per second of cluster time, at least 1
          */

@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.internal.fault.spec.FaultTable;
@@ -46,6 +47,16 @@ class ActiveFaultTest {
 
     private Fault inject(String text) {
         return cluster.inject(FaultSpec.parse(text));
+    }
+
+    @Test
+    void shouldSuggestACutWhenTheBandwidthIsZero() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> cluster.network().allLinks().bandwidth(0))
+                .withMessageContainingAll("bytesPerSecond=0", "1 or more", "cut(..)");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> inject("bandwidth all rest bytesPerSecond=0"))
+                .withMessageContaining("cut(..)");
     }
 
     @Test

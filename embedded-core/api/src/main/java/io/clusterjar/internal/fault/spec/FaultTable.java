@@ -93,7 +93,7 @@ public final class FaultTable {
                         .random();
             case BANDWIDTH ->
                 new FaultType(kind, LINKS, "bandwidth", "Limits the bandwidth.")
-                        .with(integer("bytesPerSecond", Range.atLeast(1), "The limit."))
+                        .with(integer("bytesPerSecond", Range.BANDWIDTH, "The limit."))
                         .rule(it -> LinkRules.bandwidth(it.integer("bytesPerSecond")))
                         .delaying();
             case FLAKY ->

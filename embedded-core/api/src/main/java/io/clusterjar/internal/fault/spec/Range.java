@@ -18,6 +18,7 @@ record Range(String text, Rule rule, double min, double max) {
     static final Range POSITIVE = new Range("positive", Rule.POSITIVE);
     static final Range AT_LEAST_1_MS = new Range("at least 1ms", Rule.AT_LEAST_1_MS);
     static final Range FRACTION = between(0, 1);
+    static final Range BANDWIDTH = new Range("1 or more; use cut(..) to stop all traffic", Rule.BOUNDS, 1, NONE);
     static final Range NOT_EMPTY = new Range("at least one character", Rule.NOT_EMPTY);
     static final Range NOT_BLANK = new Range("more than white space", Rule.NOT_BLANK);
     static final Range ERROR =
