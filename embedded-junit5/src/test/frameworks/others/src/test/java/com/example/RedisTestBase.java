@@ -14,7 +14,7 @@ import org.testng.annotations.Listeners;
 public abstract class RedisTestBase {
     protected EmbeddedCluster cluster;
 
-    @BeforeClass
+    @BeforeClass(alwaysRun = true) // also in a run by groups
     public void startRedis() {
         cluster = EmbeddedCluster.builder()
                 .masters(3)
@@ -23,7 +23,7 @@ public abstract class RedisTestBase {
                 .start();
     }
 
-    @BeforeMethod
+    @BeforeMethod(alwaysRun = true)
     public void resetRedis() {
         cluster.reset();
     }
