@@ -3,8 +3,10 @@ package io.clusterjar.junit5;
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.FrameworkDefaults;
 import io.clusterjar.frameworks.SavedIndexes;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
+import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.opentest4j.TestAbortedException;
 @SuppressWarnings("deprecation")
 final class DeploymentHolder implements ExtensionContext.Store.CloseableResource, AutoCloseable {
     private final DeploymentRequest request;
+    private final boolean recoversClients;
     private final RedisDeployment deployment;
     private final Runnable unlockPorts;
     /** Whether the deployment may have changed since it started. */
@@ -37,6 +40,9 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
 
     DeploymentHolder(Declaration declared, ExtensionContext context) {
         this.request = declared.request();
+        this.recoversClients = FrameworkDefaults.isEnabled(
+                ClientRecovery.PROPERTY,
+                context.getConfigurationParameter(ClientRecovery.PROPERTY).orElse(null));
         this.unlockPorts = FallbackLocks.acquire(context, request.portNames(), declared.isShared());
         try {
             this.deployment = request.start(context);
@@ -55,11 +61,12 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         return deployment;
     }
 
-    synchronized ClientRecovery clients() {
+    /** Makes each reset recover the client. Returns null if the recovery is off. */
+    synchronized ClientRecovery.@Nullable Registration register(String name, RecoverableClient client) {
         if (clients == null) {
             clients = new ClientRecovery(deployment);
         }
-        return clients;
+        return recoversClients ? clients.register(name, client) : null;
     }
 
     /** Removes what earlier tests have left, before code that prepares further tests. */

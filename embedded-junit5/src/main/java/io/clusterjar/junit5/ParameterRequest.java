@@ -112,7 +112,7 @@ final class ParameterRequest {
         Executable owner = parameter.getDeclaringExecutable();
         return sharedHolder == null
                 ? null
-                : sharedHolder.clients().register("the " + type().getSimpleName() + " parameter of " + owner, client);
+                : sharedHolder.register("the " + type().getSimpleName() + " parameter of " + owner, client);
     }
 
     RedisDeployment deployment() {

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.testkit.engine.EngineTestKit;
 import org.redisson.api.RedissonClient;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
@@ -147,6 +149,33 @@ class ExtensionIsolationTest {
     @ValueSource(classes = {OwnArguments.class, OtherExtension.class})
     void shouldLeaveAParameterAloneWhenAnotherResolverSuppliesIt(Class<?> type) {
         assertThat(CaseRunner.failures(type)).isEmpty();
+    }
+
+    @RedisStandalone
+    static class SharedJedis {
+        static Jedis jedis;
+
+        @BeforeAll
+        static void connect(Jedis injected) {
+            jedis = injected;
+        }
+
+        @RepeatedTest(2)
+        void test(EmbeddedRedis redis) {
+            assertThat(jedis.ping()).isEqualTo("PONG");
+            redis.node(0).crash();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReconnectASharedClientOnlyWhenTheRecoveryIsOn(boolean on) {
+        EngineTestKit.engine("junit-jupiter")
+                .configurationParameter("clusterjar.recover-clients", String.valueOf(on))
+                .selectors(DiscoverySelectors.selectClass(SharedJedis.class))
+                .execute()
+                .testEvents()
+                .assertStatistics(tests -> tests.started(2).failed(on ? 0 : 1));
     }
 
     @RedisStandalone

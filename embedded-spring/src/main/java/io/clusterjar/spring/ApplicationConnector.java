@@ -2,6 +2,8 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientCredentials;
+import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.frameworks.recovery.ClientRecovery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -101,7 +103,9 @@ final class ApplicationConnector {
                 "embeddedRedisClientPostProcessor",
                 new ClientPostProcessor(beans, context.getEnvironment(), deployment));
         ContextCleanup cleanup = ContextCleanup.in(beans);
-        if (cleanup != null) {
+        if (cleanup != null
+                && FrameworkDefaults.isEnabled(
+                        ClientRecovery.PROPERTY, context.getEnvironment().getProperty(ClientRecovery.PROPERTY))) {
             beans.registerSingleton(
                     "embeddedRedisRecoveryRegistrar",
                     new RecoveryRegistrar(context, cleanup.clients(), deployment.get()));

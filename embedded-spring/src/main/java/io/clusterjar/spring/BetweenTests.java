@@ -16,17 +16,19 @@ import io.clusterjar.RedisDeployment;
  * test with a fault, each recovers as follows:
  *
  * <ul>
- *   <li><b>Lettuce:</b> Reloads the topology, reconnects without its delay and subscribes again. Spring's pools are
- *       emptied.
+ *   <li><b>Lettuce:</b> Reloads the topology, reconnects without its delay and subscribes again. Spring's pools discard
+ *       their idle connections. A shared connection is replaced only if its options forbid a reconnect.
  *   <li><b>Jedis:</b> Discards idle connections, and reloads the slots or the master. A single {@code Jedis}
  *       reconnects.
  *   <li><b>Redisson:</b> Scans the topology at once. The cleanup waits until it has reconnected, which can take
  *       seconds.
  *   <li><b>{@code RedisMessageListenerContainer}:</b> Is subscribed. With Jedis, the cleanup waits for its
  *       {@code recoveryInterval}, 5s by default.
- *   <li><b>{@code StreamMessageListenerContainer}, or a {@code Subscription} bean:</b> Restarts all listeners but those
- *       that you cancelled. It also does so after an error or a clock jump has stopped one. The first cleanup after
- *       Spring starts or restarts the context also restarts cancelled listeners.
+ *   <li><b>{@code StreamMessageListenerContainer}, or a {@code Subscription} bean:</b> Ends the current polls, and
+ *       restarts the listeners that an error has cancelled, unless the application has removed or replaced them. A
+ *       replacement is a newer listener of the same stream and group. A listener that a clock jump has moved into the
+ *       future continues from the present. After a fault before the context's first cleanup, every cancelled listener
+ *       counts as failed.
  * </ul>
  *
  * <p>A failover, a slot move or {@code CLIENT KILL} counts as a fault here. After other tests, the connections stay as
@@ -36,7 +38,7 @@ import io.clusterjar.RedisDeployment;
  * the beans of a cached context. They are still active in {@code @AfterEach} and {@code @AfterAll}.
  *
  * <p>If the version of a library lacks a private field that the cleanup reads, a warning names the bean, and the next
- * test runs.
+ * test runs. The property {@code clusterjar.recover-clients=false} turns the recovery of clients and listeners off.
  *
  * <p>On real servers, a cleanup does not cover {@code CLIENT KILL}, or the writes that a client resends when it
  * reconnects; use the client once more in that test. If a library loses a subscription, as Redisson 3.37 can when a

@@ -1,5 +1,6 @@
 package io.clusterjar.spring;
 
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.recovery.Polling;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.frameworks.recovery.Reflected;
@@ -19,11 +20,16 @@ import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 final class MessageListenerRecovery implements RecoverableClient {
     private static final Duration CONFIRMATION_TIMEOUT = Duration.ofMillis(500);
 
+    /** Longer than the default recovery interval. Another server may be down on purpose. */
+    private static final Duration OTHER_ADDRESS_TIMEOUT = Duration.ofSeconds(6);
+
     private final RedisMessageListenerContainer container;
     private final Reflected fields;
+    private final RedisDeployment deployment;
     private Reflected recordedConnection = new Reflected(null);
 
-    MessageListenerRecovery(RedisMessageListenerContainer container) {
+    MessageListenerRecovery(RedisMessageListenerContainer container, RedisDeployment deployment) {
+        this.deployment = deployment;
         this.container = container;
         this.fields = new Reflected(container);
     }
@@ -41,8 +47,15 @@ final class MessageListenerRecovery implements RecoverableClient {
         if (fields.field("started").as(AtomicBoolean.class).get()
                 && !(topics("channelMapping").isEmpty()
                         && topics("patternMapping").isEmpty())) {
-            Polling.until("the container has subscribed again", this::isSubscribed);
-            restoreRedissonConnection();
+            String subscribed = "the container has subscribed again";
+            if (ConnectionFactoryRecovery.hasOtherAddress(
+                    fields.field("connectionFactory").as(Object.class), deployment)) {
+                Polling.atMost(OTHER_ADDRESS_TIMEOUT, subscribed, () -> state().call("isListening")
+                        .isTrue());
+            } else {
+                Polling.until(subscribed, this::isSubscribed);
+                restoreRedissonConnection();
+            }
         }
     }
 

@@ -5,12 +5,17 @@ import io.clusterjar.frameworks.recovery.ClientRecovery;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.frameworks.recovery.RedissonRecovery;
 import io.clusterjar.frameworks.recovery.Reflected;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
@@ -35,6 +40,9 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
     private final Map<Object, ClientRecovery.Registration> registrations =
             Collections.synchronizedMap(new IdentityHashMap<>());
 
+    /** The beans and fields in which the application can keep a stream listener that replaces a failed one. */
+    private final List<Supplier<@Nullable Object>> listenerOwners = new CopyOnWriteArrayList<>();
+
     RecoveryRegistrar(ConfigurableApplicationContext context, ClientRecovery recovery, RedisDeployment deployment) {
         this.context = context;
         this.recovery = recovery;
@@ -54,7 +62,18 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
                 || !beans.getMergedBeanDefinition(name).isPrototype()) {
             register(bean, name);
             if (HAS_SPRING_DATA) {
-                SpringData.containersIn(bean).forEach(container -> register(container, name));
+                for (Field field : SpringData.listenerFieldsOf(bean)) {
+                    if (field.getType() != Object.class) {
+                        WeakReference<Object> owner = new WeakReference<>(bean); // A scope can discard the bean.
+                        listenerOwners.add(() -> Optional.ofNullable(owner.get())
+                                .map(it -> ReflectionUtils.getField(field, it))
+                                .orElse(null));
+                    }
+                    Object value = ReflectionUtils.getField(field, bean);
+                    if (value != null && SpringData.isContainer(value)) {
+                        register(value, name);
+                    }
+                }
             }
         }
         return bean;
@@ -80,7 +99,7 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
                     ? new RedissonRecovery(object, deployment)
                     : null;
         }
-        return HAS_SPRING_DATA ? SpringData.recoveryOf(object, deployment, context) : null;
+        return HAS_SPRING_DATA ? SpringData.recoveryOf(object, deployment, context, listenerOwners) : null;
     }
 
     @Override
@@ -98,28 +117,27 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
 
     /** A separate class, because Spring Data is optional. It reads fields, because a mock would record a call. */
     private static final class SpringData {
-        private static final List<Class<?>> CONTAINERS =
-                List.of(StreamMessageListenerContainer.class, RedisMessageListenerContainer.class);
+        private static final List<Class<?>> LISTENER_TYPES =
+                List.of(StreamMessageListenerContainer.class, RedisMessageListenerContainer.class, Subscription.class);
 
-        /** Returns the listener containers in the fields of a bean, which may have created them itself. */
-        static List<Object> containersIn(Object bean) {
-            List<Object> containers = new ArrayList<>();
+        static boolean isContainer(Object object) {
+            return object instanceof StreamMessageListenerContainer || object instanceof RedisMessageListenerContainer;
+        }
+
+        /** Returns the fields that can hold a container or a subscription, which the bean may create itself. */
+        static List<Field> listenerFieldsOf(Object bean) {
+            List<Field> fields = new ArrayList<>();
             try {
                 ReflectionUtils.doWithFields(
                         bean.getClass(),
-                        field -> {
-                            Object value = field.get(bean);
-                            if (CONTAINERS.stream().anyMatch(type -> type.isInstance(value))) {
-                                containers.add(value);
-                            }
-                        },
+                        fields::add,
                         field -> !Modifier.isStatic(field.getModifiers())
-                                && CONTAINERS.stream().anyMatch(field.getType()::isAssignableFrom)
+                                && LISTENER_TYPES.stream().anyMatch(field.getType()::isAssignableFrom)
                                 && field.trySetAccessible());
             } catch (IllegalStateException e) {
-                return containers; // A field has the type of an optional library that is absent.
+                return fields; // A field has the type of an optional library that is absent.
             }
-            return containers;
+            return fields;
         }
 
         static @Nullable Object clientUsedBy(Object object) {
@@ -132,16 +150,21 @@ final class RecoveryRegistrar implements DestructionAwareBeanPostProcessor, Prio
         }
 
         static @Nullable RecoverableClient recoveryOf(
-                Object object, RedisDeployment deployment, ConfigurableApplicationContext context) {
+                Object object,
+                RedisDeployment deployment,
+                ConfigurableApplicationContext context,
+                List<Supplier<@Nullable Object>> listenerOwners) {
             if (object instanceof RedisConnectionFactory) {
-                // A factory with another address may reach the deployment through a proxy.
                 return ConnectionFactoryConfig.of(object) != null
                         ? new ConnectionFactoryRecovery(object, deployment)
                         : null;
             } else if (object instanceof RedisMessageListenerContainer container) {
-                return clientUsedBy(container) == null ? null : new MessageListenerRecovery(container);
+                return clientUsedBy(container) == null ? null : new MessageListenerRecovery(container, deployment);
             } else if (object instanceof StreamMessageListenerContainer || object instanceof Subscription) {
-                StreamListenerRecovery listeners = new StreamListenerRecovery(object, deployment, context);
+                listenerOwners.add(() -> object);
+                StreamListenerRecovery listeners =
+                        new StreamListenerRecovery(object, deployment, context, () -> listenerOwners.stream()
+                                .flatMap(owner -> StreamListenerTask.withSiblings(new Reflected(owner.get()))));
                 context.addApplicationListener(listeners);
                 return listeners;
             }

@@ -1,71 +1,115 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.ClusterNode;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.access.Handles;
+import io.clusterjar.frameworks.recovery.BlockedPoll;
 import io.clusterjar.frameworks.recovery.Polling;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.frameworks.recovery.Reflected;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextStartedEvent;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
-import org.springframework.dao.DataAccessException;
+import org.springframework.context.event.ContextStoppedEvent;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.data.redis.stream.Subscription;
 import org.springframework.data.redis.stream.Task;
 
 /**
- * Restarts the stream listeners of a container, or that of a subscription bean. By default, Spring cancels a
- * listener at its first error. One that still runs is restarted too, because its current read can time out later.
+ * Recovers the stream listeners of a container, or that of a subscription bean. By default, Spring cancels a listener
+ * at its first error. A read that began before the cleanup can still fail, so the server ends it as its timeout would.
+ * Only a listener that has failed is then restarted.
  */
-final class StreamListenerRecovery implements RecoverableClient, ApplicationListener<ContextStartedEvent> {
-    /** The wait for a restarted listener to block. It never does without a poll timeout, or on another server. */
-    private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(1);
-
-    private static final Duration THREAD_START_TIMEOUT = Duration.ofMillis(250);
-
-    /** Longer than Spring's default poll timeout of 2s. */
-    private static final Duration LAST_READ_TIMEOUT = Duration.ofSeconds(3);
-
-    private static final Pattern BLOCKED_READER = Pattern.compile("(?m)^id=(\\d+) .* flags=\\w*b.* cmd=xread");
+final class StreamListenerRecovery implements RecoverableClient, ApplicationListener<ApplicationContextEvent> {
+    /** The wait for a step that may never come. It exceeds Spring's default poll timeout of 2s. */
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(3);
 
     private final Reflected bean;
     private final RedisDeployment deployment;
     private final ConfigurableApplicationContext context;
+    private final Supplier<Stream<StreamListenerTask>> allListeners;
 
-    /** True from each start of the context to the next recovery. */
-    private volatile boolean contextStarted = true;
+    /** The listeners of the whole application when the last test began. Null before the first cleanup has ended. */
+    private volatile @Nullable Set<Task> known;
 
-    private record Reader(ClusterNode node, String clientId) {}
+    /** The container, if it was running when the last test began. */
+    private volatile @Nullable Lifecycle container;
 
-    StreamListenerRecovery(Object bean, RedisDeployment deployment, ConfigurableApplicationContext context) {
+    private volatile boolean contextPaused;
+    private volatile boolean containerPaused;
+
+    StreamListenerRecovery(
+            Object bean,
+            RedisDeployment deployment,
+            ConfigurableApplicationContext context,
+            Supplier<Stream<StreamListenerTask>> allListeners) {
         this.context = context;
         this.bean = new Reflected(bean);
         this.deployment = deployment;
+        this.allListeners = allListeners;
     }
 
-    /** When Spring 7 restarts a paused context, a container skips the listeners that are still in their last read. */
+    /** Spring 7 stops the beans of a cached context while a test class with another context runs. */
     @Override
-    public void onApplicationEvent(ContextStartedEvent event) {
-        contextStarted = true;
+    public void onApplicationEvent(ApplicationContextEvent event) {
+        Lifecycle watched = container;
+        if (event instanceof ContextStoppedEvent) {
+            containerPaused = watched != null && !watched.isRunning();
+        } else if (event instanceof ContextStartedEvent) {
+            contextPaused = true;
+        }
+    }
+
+    @Override
+    public void beforeCleanup(boolean afterFault) {
+        for (StreamListenerTask listener : StreamListenerTask.of(bean)) {
+            listener.watch();
+            if (known == null && (afterFault || contextPaused)) { // Nothing has recorded why it was cancelled.
+                listener.setFailed(listener.isCancelled());
+            }
+        }
     }
 
     /** The first cleanup can delete a group. On real servers, a reader sees every cleanup delete its stream. */
     @Override
     public boolean needsRecovery() {
-        return contextStarted
-                || deployment.engine() == NodeEngine.PROCESS
-                || listeners().stream().anyMatch(it -> it.hasFailed() || (it.isRunning() && it.isAheadOf(nowMs())));
+        boolean always = known == null || deployment.engine() == NodeEngine.PROCESS;
+        return contextPaused
+                || StreamListenerTask.of(bean).stream()
+                        .anyMatch(it -> (always || it.hasFailed() || (!it.isCancelled() && it.isAheadOf(nowMs())))
+                                && isLocal(it));
     }
 
     @Override
     public void recordSubscriptions() {
-        listeners().forEach(StreamListenerTask::watchErrors);
+        List<StreamListenerTask> listeners = StreamListenerTask.of(bean);
+        if (!context.isRunning()) {
+            return;
+        }
+        // A failure at another server, without a fault here, is the application's to handle.
+        listeners.stream().filter(it -> it.hasFailed() && !isLocal(it)).forEach(it -> it.setFailed(false));
+        if (known == null || listeners.stream().noneMatch(StreamListenerTask::hasFailed)) {
+            known = allListeners.get().map(StreamListenerTask::task).collect(Collectors.toSet());
+            container = listeners.stream()
+                    .filter(StreamListenerRecovery::isWanted)
+                    .map(it -> it.container().as(Lifecycle.class))
+                    .findFirst()
+                    .orElse(null);
+        }
     }
 
     @Override
@@ -73,101 +117,121 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         if (!context.isRunning()) {
             return;
         }
-        if (contextStarted) { // A task that Spring has just submitted would otherwise run on two threads.
-            Polling.atMost(THREAD_START_TIMEOUT, "Spring has started its stream listeners", () -> listeners().stream()
-                    .allMatch(StreamListenerTask::isPolling));
+        boolean afterPause = contextPaused;
+        contextPaused = false;
+        List<StreamListenerTask> all = StreamListenerTask.of(bean);
+        all.forEach(StreamListenerTask::watch);
+        if (afterPause) {
+            markSkipped(all);
         }
-        List<StreamListenerTask> listeners = listeners().stream()
-                .filter(it -> it.task().getState() != Task.State.CREATED)
-                .toList();
-        // The others are only stopped, so that their last read does not take an entry of the next test.
-        List<StreamListenerTask> toRestart = listeners.stream()
-                .filter(it -> contextStarted || it.isRunning() || it.hasFailed())
-                .toList();
-        boolean mayHaveBeenPaused = contextStarted;
-        contextStarted = false;
-        String stopped = "its stream listeners have stopped";
+        List<StreamListenerTask> local = all.stream().filter(this::isLocal).toList();
+        all.forEach(it -> it.onCleanup(local.contains(it) ? nowMs() : Long.MAX_VALUE));
+        List<StreamListenerTask> pending = new ArrayList<>(all);
+        pending.removeIf(it -> !local.contains(it) && !it.hasFailed());
+        Map<StreamListenerTask, Integer> endedPolls = new HashMap<>();
+        BooleanSupplier advance = () -> {
+            pending.removeIf(it -> advance(it, endedPolls));
+            return pending.isEmpty();
+        };
+        String ended = "its stream listeners have ended the reads and handlers of the last test";
         // A pause shuts Lettuce down. A master/replica connection that was being opened then waits for ever.
-        if (mayHaveBeenPaused && !Polling.atMost(LAST_READ_TIMEOUT, stopped, () -> tryStop(listeners))) {
-            listeners.forEach(StreamListenerTask::interruptRead);
+        if (afterPause && !Polling.atMost(STEP_TIMEOUT, ended, advance)) {
+            pending.forEach(StreamListenerTask::interruptOldRead);
         }
-        Polling.until(stopped, () -> tryStop(listeners));
-        List<StreamListenerTask> restarted = new ArrayList<>();
-        DataAccessException failure = null;
-        for (StreamListenerTask listener : toRestart) {
-            try {
-                listener.checkGroup();
-                restarted.add(listener);
-            } catch (DataAccessException e) {
-                failure = e;
-                if (!listener.isCancelledBy(e)) {
-                    restarted.add(listener);
-                }
+        Polling.until(ended, advance);
+        // A listener without a group misses the entries before its next read. It never blocks without a poll timeout.
+        Polling.atMost(STEP_TIMEOUT, "its stream listeners read", () -> local.stream()
+                .allMatch(it -> it.isCancelled()
+                        || !isWanted(it)
+                        || it.reads() > 2
+                        || BlockedPoll.of(it.key(), deployment).size()
+                                >= expectedPolls(it, local, endedPolls.getOrDefault(it, 0))));
+        requireReads(local);
+    }
+
+    /** When a container starts again, it skips the listeners that are still in their last read. */
+    private void markSkipped(List<StreamListenerTask> listeners) {
+        Lifecycle paused = containerPaused ? container : null;
+        containerPaused = false;
+        if (paused != null && bean.value() instanceof Subscription && !paused.isRunning()) {
+            paused.start(); // Spring Boot 4.0 does not.
+        }
+        if (paused != null || known == null) {
+            // A task that the container has just submitted would otherwise run on two threads.
+            List<StreamListenerTask> inactive = new ArrayList<>(listeners);
+            Polling.atMost(STEP_TIMEOUT, "Spring has started its stream listeners", () -> {
+                inactive.removeIf(it -> it.task().isActive() || !isWanted(it));
+                return inactive.isEmpty();
+            });
+            listeners.forEach(it -> it.setFailed(it.isCancelled()));
+        }
+    }
+
+    /** Takes the next step. Returns true if nothing of the last test can still fail, or take an entry. */
+    private boolean advance(StreamListenerTask listener, Map<StreamListenerTask, Integer> endedPolls) {
+        if (listener.reads() > 0) {
+            return true;
+        }
+        if (listener.task().isActive()) {
+            List<BlockedPoll> polls = isLocal(listener) ? BlockedPoll.of(listener.key(), deployment) : List.of();
+            endedPolls.merge(listener, polls.size(), Math::max);
+            polls.forEach(BlockedPoll::timeOut);
+            return false;
+        }
+        if (listener.hasFailed() && listener.isCancelled()) {
+            listener.setFailed(false);
+            Set<Task> before = Objects.requireNonNullElse(known, Set.of());
+            Supplier<Stream<StreamListenerTask>> successors = () -> allListeners
+                    .get()
+                    .filter(it -> it != listener && !before.contains(it.task()) && it.sharesEntriesWith(listener));
+            if (isWanted(listener)
+                    && successors
+                            .get()
+                            .noneMatch(it -> it.isTwinOf(listener) || (known != null && !it.isCancelled()))) {
+                listener.restart(() -> successors.get().anyMatch(it -> it.isTwinOf(listener) && !it.isCancelled()));
             }
         }
-        start(restarted);
+        return true;
+    }
+
+    /** Includes other readers of the stream, whose polls have ended together with that of the listener. */
+    private static long expectedPolls(StreamListenerTask listener, List<StreamListenerTask> all, int ended) {
+        return Math.max(
+                ended,
+                all.stream()
+                        .filter(it -> !it.isCancelled() && Arrays.equals(it.key(), listener.key()))
+                        .count());
+    }
+
+    private static void requireReads(List<StreamListenerTask> listeners) {
+        Throwable failure = null;
+        for (StreamListenerTask listener : listeners) {
+            if (listener.error() != null) {
+                failure = listener.error();
+                listener.setFailed(false); // Another restart would fail in the same way.
+            }
+        }
         if (failure != null) {
             throw new IllegalStateException(
                     "Its stream listener cannot read. A cleanup keeps only the consumer groups in initialData, such as"
                             + " 'XGROUP CREATE key group $ MKSTREAM'. The error is: "
-                            + failure.getMostSpecificCause().getMessage(),
+                            + NestedExceptionUtils.getMostSpecificCause(failure).getMessage(),
                     failure);
         }
     }
 
+    /** Returns false if the application has removed the listener, or stopped its container. */
+    private static boolean isWanted(StreamListenerTask listener) {
+        return listener.container().field("running").isTrue()
+                && StreamListenerTask.of(listener.container()).contains(listener);
+    }
+
+    private boolean isLocal(StreamListenerTask listener) {
+        Reflected factory = listener.container().field("template").field("connectionFactory");
+        return !ConnectionFactoryRecovery.hasOtherAddress(factory.as(Object.class), deployment);
+    }
+
     private long nowMs() {
         return deployment.clock().asJavaClock().millis();
-    }
-
-    private List<StreamListenerTask> listeners() {
-        List<Reflected> subscriptions =
-                bean.hasField("subscriptions") && bean.field("running").isTrue()
-                        ? bean.field("subscriptions").elements()
-                        : List.of(bean);
-        return subscriptions.stream()
-                .filter(subscription -> subscription.isA("TaskSubscription"))
-                .map(subscription ->
-                        new StreamListenerTask(subscription.field("task").as(Task.class)))
-                .toList();
-    }
-
-    /** Returns true if all listeners have stopped. */
-    private boolean tryStop(List<StreamListenerTask> listeners) {
-        listeners.forEach(StreamListenerTask::cancel);
-        if (listeners.stream().noneMatch(StreamListenerTask::isPolling)) {
-            return true;
-        }
-        blockedReaders().forEach(it -> Handles.server(it.node()).administer("CLIENT", "UNBLOCK", it.clientId()));
-        return false;
-    }
-
-    private void start(List<StreamListenerTask> listeners) {
-        int expectedReaders = blockedReaders().size() + listeners.size();
-        Executor executor = bean.hasField("taskExecutor")
-                ? bean.field("taskExecutor").as(Executor.class)
-                : new SimpleAsyncTaskExecutor();
-        for (StreamListenerTask listener : listeners) {
-            listener.rewindTo(nowMs());
-            listener.watchReads();
-            executor.execute(listener.task());
-        }
-        Polling.until("its stream listeners have started", () -> listeners.stream()
-                .allMatch(it -> it.isRunning() || it.hasFailed()));
-        // A listener without a group misses the entries before its first read.
-        Polling.atMost(
-                FIRST_READ_TIMEOUT,
-                "its stream listeners read",
-                () -> blockedReaders().size() >= expectedReaders);
-    }
-
-    /** Returns no reader of an external server, which other programs may use. */
-    private List<Reader> blockedReaders() {
-        return deployment.nodes().stream()
-                .filter(node -> deployment.engine() != NodeEngine.EXTERNAL && node.isRunning())
-                .flatMap(node -> BLOCKED_READER
-                        .matcher(String.valueOf(Handles.server(node).administer("CLIENT", "LIST")))
-                        .results()
-                        .map(match -> new Reader(node, match.group(1))))
-                .toList();
     }
 }

@@ -1,138 +1,215 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.frameworks.recovery.Reflected;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.stream.Consumer;
 import org.springframework.data.redis.connection.stream.ReadOffset;
+import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.data.redis.stream.Task;
 
-/** The polling task of one stream listener, with the state that Spring Data does not expose. */
-record StreamListenerTask(Task task) {
-    /** A group read after this ID returns at once, and consumes nothing. */
-    private static final ReadOffset END = ReadOffset.from(Long.MAX_VALUE + "-0");
-
+/**
+ * The polling task of one stream listener, with the state that Spring Data does not expose. After {@link #watch}, the
+ * task's reads and errors pass through this object. The task's thread and the cleanup share it.
+ */
+final class StreamListenerTask implements Function<ReadOffset, List<?>>, Predicate<Throwable> {
     private static final Pattern ENTRY_ID = Pattern.compile("(\\d{1,18})-\\d+");
     private static final String CANCELS = "cancelSubscriptionOnError";
     private static final String READ = "readFunction";
 
-    /** Keeps the listener's decision whether an error cancels it, and records that one did. */
-    private record ErrorWatcher(StreamListenerTask listener, Reflected decision, AtomicBoolean failed)
-            implements Predicate<Throwable> {
-        @Override
-        public boolean test(Throwable error) {
-            boolean cancels = decision.call("test", error).isTrue();
-            if (cancels && listener.isRunning()) {
-                failed.set(true);
-            }
-            return cancels;
-        }
+    private final Task task;
+    private final Function<ReadOffset, List<?>> read;
+    private final Reflected cancels;
+    private @Nullable Thread reader;
+
+    /** True if the task has ended, or is about to, although the application has not cancelled it. */
+    private volatile boolean failed;
+
+    private volatile @Nullable Throwable error;
+    private volatile long cleanupAtMs = Long.MAX_VALUE;
+    private final AtomicLong reads = new AtomicLong();
+    private volatile BooleanSupplier replaced = () -> false;
+
+    @SuppressWarnings("unchecked") // The type of Spring's field.
+    private StreamListenerTask(Task task) {
+        this.task = task;
+        read = field(READ).as(Function.class);
+        cancels = field(CANCELS);
     }
 
-    /** Performs the listener's reads, and knows the thread that is in one. Thread-safe. */
-    private static final class ReadWatcher implements Function<Object, Object> {
-        private final Function<Object, Object> read;
-        private @Nullable Thread reader;
-
-        ReadWatcher(Function<Object, Object> read) {
-            this.read = read;
+    /** Returns the listeners of a container, or that of a subscription. Other objects, such as mocks, have none. */
+    static List<StreamListenerTask> of(Reflected owner) {
+        if (owner.isA("TaskSubscription")) {
+            Reflected task = owner.field("task");
+            return List.of(
+                    task.field(READ).value() instanceof StreamListenerTask watched
+                            ? watched
+                            : new StreamListenerTask(task.as(Task.class)));
         }
-
-        @Override
-        public Object apply(Object offset) {
-            setReader(Thread.currentThread());
-            try {
-                return read.apply(offset);
-            } finally {
-                setReader(null);
-            }
-        }
-
-        private synchronized void setReader(@Nullable Thread thread) {
-            reader = thread;
-        }
-
-        synchronized void interrupt() {
-            if (reader != null) {
-                reader.interrupt();
-            }
-        }
+        return owner.isA("DefaultStreamMessageListenerContainer")
+                ? owner.field("subscriptions").elements().stream()
+                        .flatMap(it -> of(it).stream())
+                        .toList()
+                : List.of();
     }
 
-    /** Makes the later reads subject to {@link #interruptRead}. */
-    @SuppressWarnings("unchecked") // The watcher passes on the argument and the result unchanged.
-    void watchReads() {
-        Reflected read = field(READ);
-        if (!(read.value() instanceof ReadWatcher)) {
-            new Reflected(task).set(READ, new ReadWatcher(read.as(Function.class)));
-        }
+    /** Returns all listeners of a container, or of a subscription's container. */
+    static Stream<StreamListenerTask> withSiblings(Reflected owner) {
+        return of(owner.isA("TaskSubscription") ? of(owner).get(0).container() : owner).stream();
     }
 
-    /** Interrupts the task if it is reading, but not while the application handles an entry. */
-    void interruptRead() {
-        if (field(READ).value() instanceof ReadWatcher watcher) {
-            watcher.interrupt();
-        }
+    Task task() {
+        return task;
+    }
+
+    Reflected container() {
+        return new Reflected(read).fieldOfType(StreamMessageListenerContainer.class);
+    }
+
+    byte[] key() {
+        return new Reflected(read).fieldOfType(byte[].class).as(byte[].class);
     }
 
     /** Begins to distinguish a cancellation by an error from one by the application. */
-    void watchErrors() {
-        Reflected decision = field(CANCELS);
-        if (!(decision.value() instanceof ErrorWatcher)) {
-            new Reflected(task).set(CANCELS, new ErrorWatcher(this, decision, new AtomicBoolean()));
+    void watch() {
+        new Reflected(task).set(CANCELS, this);
+        new Reflected(task).set(READ, this);
+    }
+
+    @Override
+    public boolean test(Throwable thrown) {
+        boolean cancelled = cancels.call("test", thrown).isTrue();
+        if (cancelled && !isCancelled()) {
+            failed = true;
+        }
+        return cancelled;
+    }
+
+    @Override
+    public List<?> apply(ReadOffset ignored) {
+        try {
+            List<?> entries = cancelIfReplaced() ? List.of() : read.apply(beginRead());
+            // A group has delivered its entries to no other listener.
+            return cancelIfReplaced() && consumer().isEmpty() ? List.of() : entries;
+        } catch (RuntimeException e) {
+            error = reads.get() > 0 ? e : null;
+            throw e;
+        } finally {
+            synchronized (this) {
+                reader = null;
+            }
         }
     }
 
-    /** Returns false as soon as the task is cancelled. {@link Task#isActive} is true until its last read ends. */
-    boolean isRunning() {
-        return task.getState() == Task.State.RUNNING;
+    private boolean cancelIfReplaced() {
+        boolean isReplaced = replaced.getAsBoolean();
+        if (isReplaced) {
+            task.cancel();
+        }
+        return isReplaced;
+    }
+
+    private synchronized ReadOffset beginRead() {
+        reader = Thread.currentThread();
+        failed = failed && isCancelled(); // The application or Spring can restart a task too.
+        if (reads.getAndIncrement() == 0 && isAheadOf(cleanupAtMs)) {
+            field("pollState").call("updateReadOffset", (cleanupAtMs - 1) + "-" + Long.MAX_VALUE);
+        }
+        return offset();
+    }
+
+    /** Counts reads and errors from now on. The next read skips no entry that is added from the given time. */
+    synchronized void onCleanup(long nowMs) {
+        cleanupAtMs = nowMs;
+        reads.set(0);
+        error = null;
+    }
+
+    /** Returns the number of reads that have begun since {@link #onCleanup}. */
+    long reads() {
+        return reads.get();
+    }
+
+    /** Returns the last error of those reads, or null. */
+    @Nullable
+    Throwable error() {
+        return error;
+    }
+
+    /** Ends the task if it is in a read that began before the cleanup. Never interrupts the application's handler. */
+    synchronized void interruptOldRead() {
+        if (reader != null && reads() == 0) {
+            failed = failed || !isCancelled();
+            task.cancel();
+            reader.interrupt();
+        }
+    }
+
+    /** Runs the task again on its container's executor, until the application replaces it. */
+    void restart(BooleanSupplier isReplaced) {
+        replaced = isReplaced;
+        field("pollState").call("running"); // The application must not find it inactive until its thread starts.
+        try {
+            container().field("taskExecutor").as(Executor.class).execute(task);
+        } catch (RejectedExecutionException e) {
+            task.cancel();
+            throw e;
+        }
+    }
+
+    /** Returns true as soon as the task is cancelled. {@link Task#isActive} is true until its last read ends. */
+    boolean isCancelled() {
+        return task.getState() == Task.State.CANCELLED;
     }
 
     boolean hasFailed() {
-        return field(CANCELS).value() instanceof ErrorWatcher watcher
-                && watcher.failed().get();
+        return failed;
     }
 
-    /** Makes the task end after its current read, and clears {@link #hasFailed}. */
-    void cancel() {
-        task.cancel();
-        if (field(CANCELS).value() instanceof ErrorWatcher watcher) {
-            watcher.failed().set(false);
-        }
-    }
-
-    boolean isCancelledBy(Throwable error) {
-        return field(CANCELS).call("test", error).isTrue();
-    }
-
-    boolean isPolling() {
-        return field("isInEventLoop").isTrue();
+    void setFailed(boolean failed) {
+        this.failed = failed;
     }
 
     /** Returns true if the listener would skip an entry that is added now, as after a test with a clock jump. */
     boolean isAheadOf(long nowMs) {
-        Matcher id = ENTRY_ID.matcher(
-                field("pollState").field("currentOffset").as(ReadOffset.class).getOffset());
+        Matcher id = ENTRY_ID.matcher(offset().getOffset());
         return id.matches() && Long.parseLong(id.group(1)) >= nowMs;
     }
 
-    void rewindTo(long nowMs) {
-        if (isAheadOf(nowMs)) {
-            field("pollState").call("updateReadOffset", (nowMs - 1) + "-" + Long.MAX_VALUE);
-        }
+    /** Returns true if both read the same stream, in the same group or in none. */
+    boolean sharesEntriesWith(StreamListenerTask other) {
+        return Arrays.equals(key(), other.key())
+                && consumer().map(Consumer::getGroup).equals(other.consumer().map(Consumer::getGroup));
     }
 
-    /** Throws {@link DataAccessException} if the listener has a consumer group that it cannot read. */
-    void checkGroup() {
+    /** Returns true if both have the same consumer, if any, and the same class of handler. */
+    boolean isTwinOf(StreamListenerTask other) {
+        return consumer().equals(other.consumer())
+                && field("listener")
+                        .as(Object.class)
+                        .getClass()
+                        .isInstance(other.field("listener").value());
+    }
+
+    private Optional<Consumer> consumer() {
         Object consumer = field("pollState").field("consumer").value(); // An Optional in older versions.
-        if (consumer != null && !consumer.equals(Optional.empty())) {
-            field(READ).call("apply", END);
-        }
+        return (consumer instanceof Optional<?> optional ? optional : Optional.ofNullable(consumer))
+                .map(Consumer.class::cast);
+    }
+
+    private ReadOffset offset() {
+        return field("pollState").field("currentOffset").as(ReadOffset.class);
     }
 
     private Reflected field(String name) {

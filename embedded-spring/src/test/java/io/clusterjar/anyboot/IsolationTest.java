@@ -70,6 +70,6 @@ class IsolationTest {
     @Tag("slow")
     void shouldPassWithALettucePool() throws Exception {
         shouldPassWhateverThePreviousTestLeft(new SpringCombination(
-                SpringCombination.Library.LETTUCE_POOL, Topology.CLUSTER, BetweenTests.RESET, false));
+                SpringCombination.Library.LETTUCE_POOL, Topology.CLUSTER, BetweenTests.RESET, false, true));
     }
 }

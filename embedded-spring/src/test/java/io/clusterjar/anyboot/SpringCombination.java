@@ -50,13 +50,15 @@ import org.springframework.test.util.ReflectionTestUtils;
  * Tests of a Spring application with production settings, a message listener and a stream listener.
  *
  * @param separateClasses whether each test has its own class, which follows a class with another context
+ * @param busy whether the application also has a {@link BusyApplication} and a {@link SecondServer}
  */
-record SpringCombination(Library library, Topology topology, BetweenTests cleanup, boolean separateClasses)
+record SpringCombination(
+        Library library, Topology topology, BetweenTests cleanup, boolean separateClasses, boolean busy)
         implements Combination {
     static final String GROUP = "classpath:consumer-group.redis";
 
     /** Spring instantiates the initializer, so it gets its work from here. */
-    private static ApplicationContextInitializer<GenericApplicationContext> current;
+    static ApplicationContextInitializer<GenericApplicationContext> current;
 
     enum Library {
         LETTUCE,
@@ -127,8 +129,10 @@ record SpringCombination(Library library, Topology topology, BetweenTests cleanu
         for (Library library : Library.values()) {
             for (Topology topology : Topology.values()) {
                 for (BetweenTests cleanup : List.of(BetweenTests.RESET, BetweenTests.EMPTY)) {
-                    all.add(new SpringCombination(library, topology, cleanup, false));
-                    all.add(new SpringCombination(library, topology, cleanup, true));
+                    for (boolean busy : List.of(false, true)) {
+                        all.add(new SpringCombination(library, topology, cleanup, false, busy));
+                        all.add(new SpringCombination(library, topology, cleanup, true, busy));
+                    }
                 }
             }
         }
@@ -165,7 +169,13 @@ record SpringCombination(Library library, Topology topology, BetweenTests cleanu
                 }
                 manager.prepareTestInstance(instance);
                 manager.beforeTestMethod(instance, method);
-                sequence.runNext(context.getBean(RedisDeployment.class), client);
+                RedisDeployment redis = context.getBean(RedisDeployment.class);
+                sequence.runNext(redis, client, () -> {
+                    if (busy && hasStreamListener()) {
+                        context.getBean(BusyApplication.class).verify(redis);
+                        context.getBean(SecondServer.class).verify();
+                    }
+                });
                 manager.afterTestMethod(instance, method, null);
             }
             manager.afterTestClass();
@@ -202,12 +212,13 @@ record SpringCombination(Library library, Topology topology, BetweenTests cleanu
                 .applyTo(context);
         new AnnotatedBeanDefinitionReader(context)
                 .register(library == Library.REDISSON ? Application.Redisson.class : Application.Redis.class);
-        // The delay that Lettuce reaches after a long outage.
+        // The delay that Lettuce reaches after a long outage. Few event loops make a deadlock likely.
         customize(
                 context,
                 "ClientResourcesBuilderCustomizer",
                 ClientResources.Builder.class,
-                builder -> builder.reconnectDelay(Delay.constant(Duration.ofSeconds(30))));
+                builder -> builder.reconnectDelay(Delay.constant(Duration.ofSeconds(30)))
+                        .ioThreadPoolSize(2));
         if (library == Library.LETTUCE_REPLICA_READS) {
             customize(
                     context,
@@ -229,6 +240,10 @@ record SpringCombination(Library library, Topology topology, BetweenTests cleanu
                     "orders",
                     StreamMessageListenerContainer.class,
                     () -> streamListener(context.getBean(RedisConnectionFactory.class), received));
+        }
+        if (busy && hasStreamListener()) {
+            context.registerBean(BusyApplication.class);
+            context.registerBean(SecondServer.class, type.equals("jedis"));
         }
     }
 

@@ -53,11 +53,16 @@ final class TestSequence implements AutoCloseable {
     }
 
     void runNext(RedisDeployment redis, Client client) {
+        runNext(redis, client, () -> {});
+    }
+
+    void runNext(RedisDeployment redis, Client client, Executable furtherChecks) {
         count++;
         check(() -> {
             assertThat(warnings.take()).isEmpty();
             use(redis, client);
         });
+        check(furtherChecks);
         redis.await().replicated();
         Leftover leftover = Leftover.values()[random.nextInt(Leftover.values().length)];
         String key = KEYS.get(random.nextInt(KEYS.size()));

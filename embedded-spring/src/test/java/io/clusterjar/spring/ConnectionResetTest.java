@@ -88,7 +88,7 @@ class ConnectionResetTest {
     static class ChildConfig {}
 
     @Test
-    void shouldResetConnectionsOfTheParentContextWhenTheirNodeWasDown() throws Exception {
+    void shouldReconnectConnectionsOfTheParentContextWhenTheirNodeWasDown() throws Exception {
         TestContextManager manager = new TestContextManager(InAHierarchy.class);
         InAHierarchy instance = new InAHierarchy();
         manager.prepareTestInstance(instance);
@@ -97,7 +97,8 @@ class ConnectionResetTest {
 
         manager.beforeTestMethod(instance, Case.method());
 
-        assertThat(connection(instance.factory)).isNotSameAs(initial);
+        assertThat((String) instance.redis.node(0).execute("CLIENT", "LIST")).contains("cmd=ping");
+        assertThat(connection(instance.factory)).isSameAs(initial);
         manager.afterTestMethod(instance, Case.method(), null);
     }
 

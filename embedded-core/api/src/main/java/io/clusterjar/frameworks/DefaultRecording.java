@@ -20,12 +20,7 @@ public final class DefaultRecording {
      * @throws IllegalArgumentException if the value is invalid
      */
     public static boolean isEnabled(@Nullable String configured) {
-        String value =
-                FrameworkDefaults.setting(PROPERTY, configured).orElse("true").strip();
-        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            throw new IllegalArgumentException(PROPERTY + "=" + value + " is not one of [true, false]");
-        }
-        return value.equalsIgnoreCase("true");
+        return FrameworkDefaults.isEnabled(PROPERTY, configured);
     }
 
     /** Starts recording, unless the builder has turned it off or the nodes are not embedded. */

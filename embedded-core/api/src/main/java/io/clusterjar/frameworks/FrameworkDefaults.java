@@ -33,6 +33,19 @@ public final class FrameworkDefaults {
     }
 
     /**
+     * Reads a {@link #setting} that is true by default.
+     *
+     * @throws IllegalArgumentException if the value is invalid
+     */
+    public static boolean isEnabled(String property, @Nullable String configured) {
+        String value = setting(property, configured).orElse("true").strip();
+        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+            throw new IllegalArgumentException(property + "=" + value + " is not one of [true, false]");
+        }
+        return value.equalsIgnoreCase("true");
+    }
+
+    /**
      * Returns the value in the framework's configuration or, if that is null or blank, the system property or
      * environment variable. Gradle forwards only the environment to tests by default.
      */

@@ -21,6 +21,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * <p>Registration is thread-safe. Cleanups must not overlap.
  */
 public final class ClientRecovery {
+    /** The property that turns the recovery off. The frameworks then register no client. */
+    public static final String PROPERTY = "clusterjar.recover-clients";
+
     /** The limit for one client. It exceeds the longest backoff that a recovery cannot end, Redisson's 10 seconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -83,6 +86,8 @@ public final class ClientRecovery {
     /** Runs a cleanup of the nodes, which must be repeatable, and then recovers the clients that need it. */
     public void cleanUp(Runnable cleanup) {
         boolean changed = changes() != afterLastCleanup.changes(); // The cleanup itself records changes.
+        boolean afterFault = !counts().equals(afterLastCleanup);
+        clients.forEach(each -> warnOnFailure(each, () -> each.client.beforeCleanup(afterFault)));
         cleanup.run();
         Counts after = counts();
         boolean disrupted = changed || after.disruptedClients() != afterLastCleanup.disruptedClients();
@@ -130,7 +135,9 @@ public final class ClientRecovery {
             LOG.log(
                     System.Logger.Level.WARNING,
                     deployment.name() + ": " + client.name + " has not recovered in the cleanup between tests, so the"
-                            + " next test can fail: " + cause.getMessage(),
+                            + " next test can fail: " + cause.getMessage()
+                            + ". Begin the test with await().untilAsserted(..), or"
+                            + " give it a new client. " + PROPERTY + "=false turns the recovery off",
                     cause);
         }
     }

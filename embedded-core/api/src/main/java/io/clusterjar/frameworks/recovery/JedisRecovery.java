@@ -1,5 +1,7 @@
 package io.clusterjar.frameworks.recovery;
 
+import java.io.Closeable;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,8 +22,8 @@ public final class JedisRecovery implements RecoverableClient {
 
     @Override
     public void recover() {
-        Reflected source = client.isA("Pool") ? client : client.field("provider", "connectionHandler");
-        if (source.isA("ClusterConnectionProvider") || source.isA("JedisClusterConnectionHandler")) {
+        Reflected source = source();
+        if (isCluster(source)) {
             source.call("getNodes").elements().forEach(JedisRecovery::clear);
             source.call("renewSlotCache");
             return;
@@ -33,6 +35,28 @@ public final class JedisRecovery implements RecoverableClient {
             restartSentinelListeners(source);
         }
         clear(poolOf(source));
+    }
+
+    /** Discards the idle connections of each pool whose next connection does not answer a PING. */
+    public void clearBrokenPools() {
+        Reflected source = source();
+        for (Reflected pool : isCluster(source) ? source.call("getNodes").elements() : List.of(poolOf(source))) {
+            if (pool.call("getNumIdle").as(Integer.class) > 0) {
+                try (Closeable connection = pool.call("getResource").as(Closeable.class)) {
+                    new Reflected(connection).call("ping");
+                } catch (IOException | RuntimeException broken) {
+                    clear(pool);
+                }
+            }
+        }
+    }
+
+    private Reflected source() {
+        return client.isA("Pool") ? client : client.field("provider", "connectionHandler");
+    }
+
+    private static boolean isCluster(Reflected source) {
+        return source.isA("ClusterConnectionProvider") || source.isA("JedisClusterConnectionHandler");
     }
 
     private static Reflected poolOf(Reflected source) {

@@ -2,26 +2,29 @@ package io.clusterjar.frameworks.recovery;
 
 import java.net.InetSocketAddress;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recovery of one connection of Lettuce. It tests an open channel with {@code PING}, closes a silent one, and ends
- * the reconnect delay. Lettuce then resends its commands and subscribes again, as after any disconnect.
+ * The recovery of one connection of Lettuce. It ends the reconnect delay, after which Lettuce resends its commands and
+ * subscribes again. It never closes a silent channel, because the cleanup has already reset the half-open sockets.
  */
 final class LettuceConnection {
-    /** A channel that is silent for longer is dead, or in a blocking command. Reconnecting is safe for both. */
-    private static final long PING_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    /** A channel that is silent for longer is in a blocking command that {@link #BLOCKING} does not list. */
+    private static final long PING_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final Pattern BLOCKING = Pattern.compile("XREAD.*|B[LRZ]M?POP.*|BLMOVE|WAIT.*");
 
     /** Enough to try each node of a cluster. More failures mean that the server is gone or rejects the login. */
     private static final int MAX_RECONNECTS = 100;
 
     private final Reflected connection;
     private final Reflected endpoint;
-    private final Reflected oldChannel;
     private Set<Integer> portsToLeave;
-    private Reflected closedChannel = new Reflected(null);
     private @Nullable Future<?> ping;
     private long pingSentNs;
     private int reconnects;
@@ -35,43 +38,65 @@ final class LettuceConnection {
             writer = writer.field("delegate", "writer", "defaultWriter");
         }
         endpoint = writer;
-        oldChannel = endpoint.field("channel");
     }
 
-    /** Takes the next step without blocking. Returns true if nothing is left to do. */
+    /** Returns true if the connection has no channel, and Lettuce will not open one. */
+    boolean isLost() {
+        boolean givesUp = watchdog().isNull()
+                ? !endpoint.field("clientOptions").call("isAutoReconnect").isTrue()
+                : watchdog().call("isReconnectSuspended").isTrue();
+        return givesUp
+                && !isActive(endpoint.field("channel"))
+                && !connection.call("isClosed").isTrue();
+    }
+
+    private static boolean isActive(Reflected channel) {
+        return !channel.isNull() && channel.call("isActive").isTrue();
+    }
+
+    /** Takes the next step. Returns true if nothing is left to do. */
     boolean advance() {
-        Reflected watchdog = endpoint.field("connectionWatchdog");
-        if (connection.call("isClosed").isTrue() || watchdog.isNull()) { // Without autoReconnect, it has no watchdog.
-            return true;
-        }
         Reflected channel = endpoint.field("channel");
-        if (channel.isNull()
-                || channel.equals(closedChannel)
-                || !channel.call("isActive").isTrue()) {
-            endReconnectDelay(watchdog);
-            return false;
+        if (!isActive(channel)) {
+            return connection.call("isClosed").isTrue() || !endReconnectDelay();
         }
         if (channel.call("remoteAddress").value() instanceof InetSocketAddress remote
-                && portsToLeave.contains(remote.getPort())) {
+                && portsToLeave.contains(remote.getPort())
+                && (watchdog().isNull()
+                        || String.valueOf(watchdog().field("redisUri").value()).contains("-sentinel:"))) {
             portsToLeave = Set.of();
-            close(channel);
+            Polling.resultOf("the channel to a former master has closed", (Future<?>)
+                    channel.call("close").as(Future.class));
             return false;
         }
-        if (!channel.equals(oldChannel)) {
-            // The handshake has tested a new channel. The reply to a PING follows those to the subscriptions.
-            return !endpoint.isA("PubSubEndpoint") || hasPong();
-        }
-        // In a transaction, a PING would add a result.
-        if ((connection.hasField("multi") && !connection.field("multi").isNull()) || hasPong()) {
-            return true;
-        }
-        if (System.nanoTime() - pingSentNs > PING_TIMEOUT_NS) {
-            close(channel);
-        }
-        return false;
+        // On the event loop, no MULTI of another thread can get between the check and the PING.
+        return isInBatch()
+                || Polling.resultOf(
+                        "the event loop of Lettuce responds",
+                        CompletableFuture.supplyAsync(
+                                () -> isInBatch() || hasPong() || isBlocked(channel),
+                                channel.call("eventLoop").as(Executor.class)));
     }
 
-    /** Sends a PING past the routing and the timeouts of the connection. An error reply counts too. */
+    /** A PING would add a result to a transaction, or wait until the application flushes its pipeline. */
+    private boolean isInBatch() {
+        return (connection.hasField("multi") && !connection.field("multi").isNull())
+                || !endpoint.field("autoFlushCommands").isTrue();
+    }
+
+    private boolean isBlocked(Reflected channel) {
+        return isActive(channel)
+                && (System.nanoTime() - pingSentNs > PING_TIMEOUT_NS
+                        || channel.call("pipeline").call("toMap").elements().stream()
+                                .filter(handler -> handler.isA("CommandHandler"))
+                                .flatMap(handler -> handler.call("getStack").elements().stream()
+                                        .limit(1))
+                                .map(command ->
+                                        String.valueOf(command.call("getType").value()))
+                                .anyMatch(BLOCKING.asMatchPredicate()));
+    }
+
+    /** Sends a PING past the routing and the timeouts. Its reply or error follows all that Lettuce has resent. */
     private boolean hasPong() {
         if (ping == null) {
             Reflected codec = endpoint.constant("io.lettuce.core.codec.StringCodec", "UTF8");
@@ -91,16 +116,16 @@ final class LettuceConnection {
         return !output.call("get").isNull() || output.call("hasError").isTrue();
     }
 
-    private void close(Reflected channel) {
-        closedChannel = channel;
-        if (ping != null) {
-            ping.cancel(false);
-            ping = null;
-        }
-        channel.call("close");
+    private Reflected watchdog() {
+        return endpoint.field("connectionWatchdog");
     }
 
-    private void endReconnectDelay(Reflected watchdog) {
+    /** Starts a scheduled reconnect now. Returns false if Lettuce does not reconnect, as without autoReconnect. */
+    boolean endReconnectDelay() {
+        Reflected watchdog = watchdog();
+        if (watchdog.isNull() || watchdog.call("isReconnectSuspended").isTrue()) {
+            return false;
+        }
         if (reconnects == MAX_RECONNECTS) {
             throw new IllegalStateException("Lettuce cannot reconnect to "
                     + watchdog.field("remoteAddress").value());
@@ -109,5 +134,6 @@ final class LettuceConnection {
         if (!delay.isNull() && delay.call("cancel").isTrue()) {
             watchdog.call("run", ++reconnects);
         }
+        return true;
     }
 }

@@ -48,18 +48,31 @@ public final class LettuceRecovery implements RecoverableClient {
         provider.call("setKnownNodes", sentinels.call("getNodes"));
     }
 
+    /** Starts the scheduled reconnects now, without touching the other connections or waiting. */
+    public void endReconnectDelays() {
+        connections(Set.of()).forEach(LettuceConnection::endReconnectDelay);
+    }
+
+    /** Returns true if a connection is broken, and the client's options forbid a reconnect. */
+    public boolean hasLostAConnection() {
+        return connections(Set.of()).stream().anyMatch(LettuceConnection::isLost);
+    }
+
     private void reconnect() {
-        Set<Integer> formerMasters =
-                DeploymentMode.of(deployment) == DeploymentMode.SENTINEL ? NodePorts.ofReplicas(deployment) : Set.of();
-        List<LettuceConnection> pending = new ArrayList<>();
-        for (Reflected resource : client.field("closeableResources").elements()) {
-            if (resource.isA("RedisChannelHandler")) {
-                pending.add(new LettuceConnection(resource, formerMasters));
-            }
-        }
+        List<LettuceConnection> pending = new ArrayList<>(connections(
+                DeploymentMode.of(deployment) == DeploymentMode.SENTINEL
+                        ? NodePorts.ofReplicas(deployment)
+                        : Set.of()));
         Polling.until("all connections of Lettuce are open", () -> {
             pending.removeIf(LettuceConnection::advance);
             return pending.isEmpty();
         });
+    }
+
+    private List<LettuceConnection> connections(Set<Integer> formerMasters) {
+        return client.field("closeableResources").elements().stream()
+                .filter(resource -> resource.isA("RedisChannelHandler"))
+                .map(resource -> new LettuceConnection(resource, formerMasters))
+                .toList();
     }
 }

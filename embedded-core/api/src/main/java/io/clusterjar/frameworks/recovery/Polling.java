@@ -1,6 +1,9 @@
 package io.clusterjar.frameworks.recovery;
 
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 
 /** Waits in real time for a client library, which reports no event for the states that a recovery needs. */
@@ -18,6 +21,18 @@ public final class Polling {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("Timed out waiting until " + description, e);
             }
+        }
+    }
+
+    /** Like {@link #until}, for a future. */
+    static <T> T resultOf(String description, Future<T> future) {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Timed out waiting until " + description, e);
         }
     }
 

@@ -10,6 +10,9 @@ public interface RecoverableClient {
      */
     void recover();
 
+    /** Called before the cleanup changes the nodes, with whether a fault has preceded it. Must not block. */
+    default void beforeCleanup(boolean afterFault) {}
+
     /** Returns true if the client needs to recover although the deployment had no fault. Must not block. */
     default boolean needsRecovery() {
         return false;

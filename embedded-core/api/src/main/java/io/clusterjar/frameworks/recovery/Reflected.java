@@ -51,6 +51,15 @@ public record Reflected(@Nullable Object value) {
         }
     }
 
+    /** Reads the first field of a type, such as a variable that a lambda has captured. */
+    public Reflected fieldOfType(Class<?> type) {
+        return field(Arrays.stream(as(Object.class).getClass().getDeclaredFields())
+                .filter(field -> type.isAssignableFrom(field.getType()))
+                .map(Field::getName)
+                .findFirst()
+                .orElse(type.getSimpleName()));
+    }
+
     public void set(String name, @Nullable Object newValue) {
         try {
             requireField(name).set(value, newValue);

@@ -9,6 +9,7 @@ import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.scripting.ScriptingService;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,11 @@ public final class NodeData {
     /** Stops or resumes serving the clients that are blocked on keys. The next iteration serves them. */
     public void setBlockedClientsHeld(boolean held) {
         engine.blockedClients().setHeld(held);
+    }
+
+    /** Returns the IDs of the clients that wait for a key of this name with a timeout. */
+    public List<Long> pollersOf(byte[] key) {
+        return engine.blockedClients().pollersOf(key);
     }
 
     /** Runs and propagates a command without any check, and returns its RESP2 reply. */
