@@ -158,6 +158,26 @@ class ClusterStateMachineTest {
     }
 
     @Test
+    void shouldWaitBeforeServingWhenAMasterRejoinsTheMajority() {
+        bus.formCluster(3, 0);
+        FakeNode isolated = member(0);
+        isolated.partitionFrom(member(1));
+        isolated.partitionFrom(member(2));
+        bus.run(10_000);
+
+        isolated.heal();
+        assertThat(bus.runUntil(10_000, () -> isolated.stateMachine.state().nodes().stream()
+                        .anyMatch(node -> !node.hasFlag(NodeFlag.MYSELF | NodeFlag.PFAIL | NodeFlag.FAIL))))
+                .isTrue();
+
+        assertThat(bus.runUntil(bus.nodeTimeoutMs * 3 / 4, isolated.stateMachine.state()::ok))
+                .as("serves before a newer configuration could arrive")
+                .isFalse();
+        assertThat(bus.runUntil(bus.nodeTimeoutMs / 2, isolated.stateMachine.state()::ok))
+                .isTrue();
+    }
+
+    @Test
     void shouldNotElectWhenTheMajorityOfMastersIsGone() {
         bus.formCluster(3, 1);
         member(0).crash();
