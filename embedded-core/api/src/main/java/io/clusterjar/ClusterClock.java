@@ -71,6 +71,9 @@ import java.util.function.BooleanSupplier;
  * servers and the standalone server. Under {@code speed(..)}, the threshold is at least 5 ms of real time, which can
  * exceed a timeout.
  *
+ * <p>A stall postpones the periodic tasks of all nodes equally, so sentinels and replicas do not start their elections
+ * together. These tasks include the active expiry of keys that no client reads.
+ *
  * <h2>Busy scripts</h2>
  *
  * To test a node that is stuck in a script, send the script from another thread or connection. Then let time pass with

@@ -64,6 +64,8 @@ final class EventLoop implements NetworkLoop {
     private long epochNs;
     /** The part of {@link StallDetector#totalNs} that the nodes have applied. */
     private long stalledNs;
+    /** The part of {@link StallDetector#postponedNs} that the timers have applied. */
+    private long postponedNs;
 
     private long nextStallCheckNs;
     private long observableEvents;
@@ -148,6 +150,12 @@ final class EventLoop implements NetworkLoop {
             time.stalls.check(nowNs);
         }
         DUE_NS.setRelease(this, nowNs);
+        long delayNs = time.stalls.postponedNs() - postponedNs;
+        if (delayNs > 0) {
+            // Otherwise the crons of all nodes would be due together, and each sentinel would vote for itself.
+            timers.onStalled(delayNs);
+            postponedNs += delayNs;
+        }
         // No more than has elapsed, so that heartbeat time never decreases. The rest follows later.
         long durationNs = Math.min(time.stalls.totalNs() - stalledNs, elapsedNs);
         stalledNs += durationNs;
@@ -443,12 +451,7 @@ final class EventLoop implements NetworkLoop {
                 work++;
             }
             work += runTimers();
-            for (int limit = ready.size(); limit > 0 && hasMemory(); limit--) {
-                replicate();
-                run(ready.remove());
-                work++;
-            }
-            work += endIterations();
+            work += runReady();
             work += replication.size() > 0 && hasMemory() && replicate() ? 1 : 0;
             if (firstFailed != null) {
                 terminateFailed();
@@ -461,6 +464,16 @@ final class EventLoop implements NetworkLoop {
             countIteration();
         }
         return work;
+    }
+
+    /** Runs the tasks that this loop has queued for itself, and sends the nodes' output. */
+    private int runReady() {
+        int ran = 0;
+        for (int limit = ready.size(); ran < limit && hasMemory(); ran++) {
+            replicate();
+            run(ready.remove());
+        }
+        return ran + endIterations();
     }
 
     private int runTimers() {
@@ -478,6 +491,11 @@ final class EventLoop implements NetworkLoop {
                 timer.run();
             } catch (Throwable e) {
                 failureHandler.onTaskFailed(this, e);
+            }
+            if (timer.isHeartbeat() && time.isTicking() && time.stalls.isEnabled()) {
+                // On a late loop, the next node's cron is due already. It must see this node's vote request first.
+                endIterations();
+                runReady();
             }
             ran++;
         }

@@ -47,6 +47,19 @@ final class ScheduledTask implements Timers.Timer {
         }
     }
 
+    /** Moves a node's heartbeat timer by exactly {@code durationNs} of base time, so that ticks keep their order. */
+    void onStalled(long durationNs) {
+        if (host != null && isHeartbeat()) {
+            atNs += durationNs;
+            localNs = host.clock().localNs(atNs);
+        }
+    }
+
+    /** Returns true for a timer of {@link Timers#heartbeat()}. */
+    boolean isHeartbeat() {
+        return host != null && policy == SkipPolicy.POSTPONE;
+    }
+
     void run() {
         if (host == null) {
             task.run();

@@ -19,6 +19,7 @@ final class StallDetector {
     private final NodeRuntime runtime;
     private volatile boolean enabled = true;
     private volatile long totalNs;
+    private volatile long postponedNs;
     private double speed;
     /** The base time up to which stalls have been counted. */
     private long countedNs;
@@ -33,6 +34,15 @@ final class StallDetector {
     /** Returns the length of all stalls so far. */
     long totalNs() {
         return totalNs;
+    }
+
+    /**
+     * Returns the total delay of the nodes' heartbeat timers. It includes the tolerated start of each stall, because
+     * the timers in that interval would lose their spacing. That part is limited to the time for which the loops ran
+     * since the previous stall, so that the timers run even if every iteration is slow.
+     */
+    long postponedNs() {
+        return postponedNs;
     }
 
     boolean isEnabled() {
@@ -58,6 +68,8 @@ final class StallDetector {
         long toleranceNs = Math.max(TOLERANCE_NS, (long) (REAL_TOLERANCE_NS * speed));
         long sinceNs = Math.max(dueNs + toleranceNs, countedNs);
         if (nowNs > sinceNs) {
+            long ranNs = Math.max(0, dueNs - countedNs);
+            postponedNs += nowNs - sinceNs + Math.min(ranNs, TOLERANCE_NS);
             totalNs += nowNs - sinceNs;
             countedNs = nowNs;
         }

@@ -147,6 +147,10 @@ final class TimerHeap {
             clear(i);
         }
         size = kept;
+        heapify();
+    }
+
+    private void heapify() {
         for (int i = size - 1; i >= 0; i--) {
             siftDown(heap[i], i);
         }
@@ -173,6 +177,17 @@ final class TimerHeap {
             }
         }
         reorder();
+    }
+
+    /** Postpones the nodes' heartbeat timers after a stall. The network's time includes stalls. Allocates nothing. */
+    void onStalled(long durationNs) {
+        for (int i = 0; i < ticks.size(); i++) {
+            ticks.get(i).onStalled(durationNs);
+        }
+        for (int i = 0; i < size; i++) {
+            heap[i].onStalled(durationNs);
+        }
+        heapify();
     }
 
     /** Returns the timers in no particular order. Call {@link #reorder} after changing their deadlines. */

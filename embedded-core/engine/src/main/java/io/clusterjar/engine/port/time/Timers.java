@@ -18,7 +18,7 @@ public interface Timers {
 
     /**
      * Returns timers whose delays are in {@link Clock#heartbeat() heartbeat time}. A skip of idle time postpones them,
-     * whereas it ends before the next ordinary timer.
+     * whereas it ends before the next ordinary timer. A stall of the JVM also postpones them.
      */
     default Timers heartbeat() {
         return this;
