@@ -4,9 +4,11 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.SeedAddress;
 import io.clusterjar.frameworks.recovery.JedisRecovery;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
+import io.clusterjar.frameworks.recovery.Polling;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.clusterjar.frameworks.recovery.Reflected;
 import io.lettuce.core.api.StatefulConnection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +24,9 @@ import org.springframework.aop.framework.AopProxyUtils;
 final class ConnectionFactoryRecovery implements RecoverableClient {
     private static final String POOLING = "LettucePoolingConnectionProvider";
 
+    /** The time in which the application closes a connection after its error. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
     private final Reflected factory;
     private final RedisDeployment deployment;
 
@@ -32,7 +37,7 @@ final class ConnectionFactoryRecovery implements RecoverableClient {
 
     /**
      * Returns true if the factory is known to have no address of the deployment. It may still reach the deployment
-     * through the user's proxy, so a recovery repairs what is visibly broken.
+     * through the user's proxy, so a recovery tests its connections and repairs the broken ones.
      */
     static boolean hasOtherAddress(Object factory, RedisDeployment deployment) {
         Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(factory), factory);
@@ -55,7 +60,7 @@ final class ConnectionFactoryRecovery implements RecoverableClient {
         } else if (!factory.field("client").isNull()) { // Otherwise, the factory is stopped.
             LettuceRecovery client = new LettuceRecovery(factory.field("client").as(Object.class), deployment);
             if (elsewhere) {
-                client.endReconnectDelays();
+                client.tryReconnect();
             } else {
                 refreshProviders(); // Drops the nodes that the cleanup has removed.
                 client.recover();
@@ -63,6 +68,11 @@ final class ConnectionFactoryRecovery implements RecoverableClient {
             }
             if (client.hasLostAConnection()) {
                 sharedConnections().forEach(ConnectionFactoryRecovery::replace);
+                if (!Polling.atMost(CLOSE_TIMEOUT, "lost connections are closed", () -> !client.hasLostAConnection())) {
+                    throw new IllegalStateException(
+                            "A connection that the application holds, such as a subscription, is lost"
+                                    + " because Lettuce's autoReconnect is off. Turn it on, or add @DirtiesContext to tests with faults");
+                }
             }
         }
     }

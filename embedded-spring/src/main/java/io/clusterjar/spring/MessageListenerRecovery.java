@@ -50,8 +50,7 @@ final class MessageListenerRecovery implements RecoverableClient {
             String subscribed = "the container has subscribed again";
             if (ConnectionFactoryRecovery.hasOtherAddress(
                     fields.field("connectionFactory").as(Object.class), deployment)) {
-                Polling.atMost(OTHER_ADDRESS_TIMEOUT, subscribed, () -> state().call("isListening")
-                        .isTrue());
+                Polling.atMost(OTHER_ADDRESS_TIMEOUT, subscribed, this::isListening);
             } else {
                 Polling.until(subscribed, this::isSubscribed);
                 restoreRedissonConnection();
@@ -76,6 +75,10 @@ final class MessageListenerRecovery implements RecoverableClient {
             container.stop();
             container.start();
         }
+        return isListening();
+    }
+
+    private boolean isListening() {
         return state().call("isListening").isTrue() && (!usesJedis() || isConfirmed());
     }
 

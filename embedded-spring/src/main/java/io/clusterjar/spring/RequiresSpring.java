@@ -1,6 +1,5 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.spring.CallbackRecorder.Callback;
 import java.lang.System.Logger.Level;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -35,7 +34,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
             if (hasSpringExtension(context)) {
                 return;
             }
-            Set<Callback> callbacks =
+            Set<CallbackRecorder.Callback> callbacks =
                     CallbackRecorder.of(context.getRequiredTestInstances().getAllInstances());
             boolean passed = context.getExecutionException().isEmpty();
             if (callbacks.isEmpty()) {
@@ -50,11 +49,11 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
                     System.getLogger("io.clusterjar.spring").log(Level.WARNING, message);
                 }
             } else if (passed) {
-                if (!callbacks.contains(Callback.BEFORE_METHOD)
+                if (!callbacks.contains(CallbackRecorder.Callback.BEFORE_METHOD)
                         && CleanupSettings.of(context.getRequiredTestClass()).mode() != BetweenTests.KEEP) {
                     throw missingCallback(context, "betweenTests", "beforeTestMethod");
                 }
-                if (!callbacks.contains(Callback.BEFORE_EXECUTION) && hasChaos(context)) {
+                if (!callbacks.contains(CallbackRecorder.Callback.BEFORE_EXECUTION) && hasChaos(context)) {
                     throw missingCallback(context, "@EmbeddedRedisChaos", "beforeTestExecution and afterTestExecution");
                 }
             }

@@ -38,6 +38,9 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
     /** The wait for a step that may never come. It exceeds Spring's default poll timeout of 2s. */
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(3);
 
+    /** The time in which a listener reacts to the cleanup, if its address is a proxy for the deployment. */
+    private static final Duration OTHER_ADDRESS_TIMEOUT = Duration.ofMillis(250);
+
     private final Reflected bean;
     private final RedisDeployment deployment;
     private final ConfigurableApplicationContext context;
@@ -49,6 +52,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
     /** The container, if it was running when the last test began. */
     private volatile @Nullable Lifecycle container;
 
+    private volatile long clockBeforeCleanupMs;
     private volatile boolean contextPaused;
     private volatile boolean containerPaused;
 
@@ -76,6 +80,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
 
     @Override
     public void beforeCleanup(boolean afterFault) {
+        clockBeforeCleanupMs = nowMs();
         for (StreamListenerTask listener : StreamListenerTask.of(bean)) {
             listener.watch();
             if (known == null && (afterFault || contextPaused)) { // Nothing has recorded why it was cancelled.
@@ -127,20 +132,21 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         List<StreamListenerTask> local = all.stream().filter(this::isLocal).toList();
         all.forEach(it -> it.onCleanup(local.contains(it) ? nowMs() : Long.MAX_VALUE));
         List<StreamListenerTask> pending = new ArrayList<>(all);
-        pending.removeIf(it -> !local.contains(it) && !it.hasFailed());
         Map<StreamListenerTask, Integer> endedPolls = new HashMap<>();
         BooleanSupplier advance = () -> {
             pending.removeIf(it -> advance(it, endedPolls));
             return pending.isEmpty();
         };
         String ended = "its stream listeners have ended the reads and handlers of the last test";
+        Polling.atMost(OTHER_ADDRESS_TIMEOUT, ended, advance);
+        pending.removeIf(it -> !local.contains(it) && !it.hasFailed());
         // A pause shuts Lettuce down. A master/replica connection that was being opened then waits for ever.
         if (afterPause && !Polling.atMost(STEP_TIMEOUT, ended, advance)) {
             pending.forEach(StreamListenerTask::interruptOldRead);
         }
         Polling.until(ended, advance);
         // A listener without a group misses the entries before its next read. It never blocks without a poll timeout.
-        Polling.atMost(STEP_TIMEOUT, "its stream listeners read", () -> local.stream()
+        Polling.atMost(STEP_TIMEOUT, "its stream listeners read", () -> all.stream()
                 .allMatch(it -> it.isCancelled()
                         || !isWanted(it)
                         || it.reads() > 2
@@ -173,7 +179,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
             return true;
         }
         if (listener.task().isActive()) {
-            List<BlockedPoll> polls = isLocal(listener) ? BlockedPoll.of(listener.key(), deployment) : List.of();
+            List<BlockedPoll> polls = BlockedPoll.of(listener.key(), deployment);
             endedPolls.merge(listener, polls.size(), Math::max);
             polls.forEach(BlockedPoll::timeOut);
             return false;
@@ -226,9 +232,11 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
                 && StreamListenerTask.of(listener.container()).contains(listener);
     }
 
+    /** Returns true if the listener has an address of the deployment, or has followed a jump of its clock. */
     private boolean isLocal(StreamListenerTask listener) {
         Reflected factory = listener.container().field("template").field("connectionFactory");
-        return !ConnectionFactoryRecovery.hasOtherAddress(factory.as(Object.class), deployment);
+        return !ConnectionFactoryRecovery.hasOtherAddress(factory.as(Object.class), deployment)
+                || (listener.isAheadOf(nowMs() + 1) && !listener.isAheadOf(clockBeforeCleanupMs + 1));
     }
 
     private long nowMs() {

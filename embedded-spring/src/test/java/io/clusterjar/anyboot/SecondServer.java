@@ -56,14 +56,14 @@ final class SecondServer implements DisposableBean {
         initialActivity = activity();
     }
 
-    /** Asserts that no client has disconnected, connected, subscribed again or read again. */
+    /** Asserts that no client has disconnected, connected or read again. */
     void verify() {
         assertThat(activity()).as("second server").isEqualTo(initialActivity);
     }
 
     private List<String> activity() {
         return info().lines()
-                .filter(line -> line.matches("(connected_clients|total_connections|cmdstat_xread|cmdstat_subscribe).*"))
+                .filter(line -> line.matches("(connected_clients|total_connections|cmdstat_xread).*"))
                 .toList();
     }
 

@@ -32,12 +32,15 @@ import org.springframework.data.redis.connection.ReactiveRedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.connection.stream.MapRecord;
 import org.springframework.data.redis.connection.stream.StreamOffset;
 import org.springframework.data.redis.connection.stream.StreamReadOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.listener.ChannelTopic;
+import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamMessageListenerContainerOptions;
 import org.springframework.data.redis.stream.Subscription;
@@ -265,5 +268,45 @@ class UnchangedApplicationTest {
         cleanUp();
 
         assertThat(factory.getConnection().ping()).isEqualTo("PONG");
+    }
+
+    @Test
+    void shouldWarnWhenASubscriptionCannotReconnect() throws Exception {
+        start(context -> context.registerBean(
+                ClientOptions.class,
+                () -> ClientOptions.builder().autoReconnect(false).build()));
+        factory.getConnection().subscribe((message, pattern) -> {}, new byte[] {'c'});
+        redis.node(0).crash();
+        warnings.enable();
+
+        cleanUp();
+
+        assertThat(warnings.take()).singleElement().asString().contains("the bean 'factory'", "autoReconnect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRestoreASubscriptionWhenItsFactoryUsesTheUsersProxy(boolean jedis) throws Exception {
+        start(context -> {
+            TestPropertyValues.of("clusterjar.external-clients=proxied").applyTo(context);
+            context.registerBean(TcpProxy.class);
+            context.registerBean("proxied", RedisConnectionFactory.class, () -> {
+                var address = new RedisStandaloneConfiguration(
+                        "127.0.0.1", context.getBean(TcpProxy.class).port());
+                return jedis ? new JedisConnectionFactory(address) : new LettuceConnectionFactory(address);
+            });
+            context.registerBean(RedisMessageListenerContainer.class, () -> {
+                var news = new RedisMessageListenerContainer();
+                news.setConnectionFactory(context.getBean("proxied", RedisConnectionFactory.class));
+                news.setRecoveryInterval(500);
+                news.addMessageListener((message, pattern) -> {}, new ChannelTopic("news"));
+                return news;
+            });
+        });
+        redis.node(0).crash(CrashMode.POWER_LOSS);
+
+        cleanUp();
+
+        assertThat(redis.node(0).execute("PUBLISH", "news", "sale")).isEqualTo(1L);
     }
 }

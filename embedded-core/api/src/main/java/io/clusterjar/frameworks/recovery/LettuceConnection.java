@@ -17,6 +17,9 @@ final class LettuceConnection {
     /** A channel that is silent for longer is in a blocking command that {@link #BLOCKING} does not list. */
     private static final long PING_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A resent pop can outlast its command timeout, and take an element for nobody. Most have ended by this time. */
+    private static final long RESENT_POP_NS = TimeUnit.SECONDS.toNanos(2);
+
     private static final Pattern BLOCKING = Pattern.compile("XREAD.*|B[LRZ]M?POP.*|BLMOVE|WAIT.*");
 
     /** Enough to try each node of a cluster. More failures mean that the server is gone or rejects the login. */
@@ -28,6 +31,8 @@ final class LettuceConnection {
     private @Nullable Future<?> ping;
     private long pingSentNs;
     private int reconnects;
+
+    private boolean wasDisconnected;
 
     /** @param portsToLeave the ports from which to disconnect once, so that Lettuce queries the sentinels again */
     LettuceConnection(Reflected connection, Set<Integer> portsToLeave) {
@@ -50,6 +55,10 @@ final class LettuceConnection {
                 && !connection.call("isClosed").isTrue();
     }
 
+    int reconnects() {
+        return reconnects;
+    }
+
     private static boolean isActive(Reflected channel) {
         return !channel.isNull() && channel.call("isActive").isTrue();
     }
@@ -58,6 +67,7 @@ final class LettuceConnection {
     boolean advance() {
         Reflected channel = endpoint.field("channel");
         if (!isActive(channel)) {
+            wasDisconnected = true;
             return connection.call("isClosed").isTrue() || !endReconnectDelay();
         }
         if (channel.call("remoteAddress").value() instanceof InetSocketAddress remote
@@ -85,15 +95,15 @@ final class LettuceConnection {
     }
 
     private boolean isBlocked(Reflected channel) {
-        return isActive(channel)
-                && (System.nanoTime() - pingSentNs > PING_TIMEOUT_NS
-                        || channel.call("pipeline").call("toMap").elements().stream()
-                                .filter(handler -> handler.isA("CommandHandler"))
-                                .flatMap(handler -> handler.call("getStack").elements().stream()
-                                        .limit(1))
-                                .map(command ->
-                                        String.valueOf(command.call("getType").value()))
-                                .anyMatch(BLOCKING.asMatchPredicate()));
+        long silentNs = System.nanoTime() - pingSentNs;
+        String command = channel.call("pipeline").call("toMap").elements().stream()
+                .filter(handler -> handler.isA("CommandHandler"))
+                .flatMap(handler -> handler.call("getStack").elements().stream())
+                .findFirst()
+                .map(oldest -> String.valueOf(oldest.call("getType").value()))
+                .orElse("");
+        long limitNs = wasDisconnected && command.startsWith("B") ? RESENT_POP_NS : 0;
+        return isActive(channel) && silentNs >= (BLOCKING.matcher(command).matches() ? limitNs : PING_TIMEOUT_NS);
     }
 
     /** Sends a PING past the routing and the timeouts. Its reply or error follows all that Lettuce has resent. */
@@ -121,7 +131,7 @@ final class LettuceConnection {
     }
 
     /** Starts a scheduled reconnect now. Returns false if Lettuce does not reconnect, as without autoReconnect. */
-    boolean endReconnectDelay() {
+    private boolean endReconnectDelay() {
         Reflected watchdog = watchdog();
         if (watchdog.isNull() || watchdog.call("isReconnectSuspended").isTrue()) {
             return false;

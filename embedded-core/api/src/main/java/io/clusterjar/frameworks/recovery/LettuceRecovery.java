@@ -2,6 +2,7 @@ package io.clusterjar.frameworks.recovery;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.DeploymentMode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Recovers the topology and all connections of a {@code RedisClient} or {@code RedisClusterClient} of Lettuce. */
 public final class LettuceRecovery implements RecoverableClient {
+    private static final Duration TRY_TIMEOUT = Duration.ofSeconds(2);
+
     private final Reflected client;
     private final RedisDeployment deployment;
 
@@ -48,9 +51,13 @@ public final class LettuceRecovery implements RecoverableClient {
         provider.call("setKnownNodes", sentinels.call("getNodes"));
     }
 
-    /** Starts the scheduled reconnects now, without touching the other connections or waiting. */
-    public void endReconnectDelays() {
-        connections(Set.of()).forEach(LettuceConnection::endReconnectDelay);
+    /** Reconnects what is broken, and gives up early, because the client's server may be down on purpose. */
+    public void tryReconnect() {
+        List<LettuceConnection> pending = new ArrayList<>(connections(Set.of()));
+        Polling.atMost(TRY_TIMEOUT, "all connections of Lettuce are open", () -> {
+            pending.removeIf(it -> it.advance() || it.reconnects() > 2);
+            return pending.isEmpty();
+        });
     }
 
     /** Returns true if a connection is broken, and the client's options forbid a reconnect. */
