@@ -1,5 +1,6 @@
 package io.clusterjar.simulation;
 
+import io.clusterjar.access.Reruns;
 import io.clusterjar.RedisDeployment;
 import java.util.Set;
 
@@ -44,7 +45,8 @@ public final class PreparedRun implements AutoCloseable {
     }
 
     /**
-     * Executes the run to its end, with this workload instead of the simulation's own.
+     * Executes the run to its end, with this workload instead of the simulation's own. A replay that
+     * differs is reported as by {@link Simulation#replay}.
      *
      * @throws IllegalStateException if called more than once
      */
@@ -53,7 +55,12 @@ public final class PreparedRun implements AutoCloseable {
             throw new IllegalStateException("seed " + run.seed() + " has already been played; prepare a new run");
         }
         played = true;
-        return run.play(workload);
+        SeedResult result = run.play(workload);
+        // A failure has the remark in its report, and so has the failure that a second run checks.
+        if (result.passed() && result.remark().isPresent() && !Reruns.needsNewClassLoader(run)) {
+            ConsoleWarning.print(result.remark().get());
+        }
+        return result;
     }
 
     /** Shuts down the deployment. Further calls have no effect. */

@@ -277,7 +277,8 @@ public final class Simulation {
 
     /**
      * Replays a run. If the replay differs from the original, for example because the code under test has changed,
-     * {@link SeedResult#remark} reports it.
+     * {@link SeedResult#remark} reports it. If such a replay passes, the remark is also printed to standard error,
+     * because the run may have missed a bug that still exists.
      *
      * @param line the replay line of a failure; text before its prefix is ignored
      * @throws IllegalArgumentException if the line is malformed or belongs to a different deployment or fault plan

@@ -42,7 +42,8 @@ final class TextReport {
             printOmitted("  ", rest.size() - MAX_SEEDS_LISTED, "seed");
         }
         out.println();
-        if (outcome.remark() != null) {
+        // The simulation has printed the remark of a passing replay to standard error.
+        if (outcome.remark() != null && !failures.isEmpty()) {
             out.println(Text.lines(outcome.remark()));
         }
         out.println((failures.isEmpty() ? "PASSED: " : "FAILED: " + failures.size() + " of ")

@@ -1,0 +1,26 @@
+package io.clusterjar.simulation;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+
+/** A warning about a passing test that reaches the console of the build, whatever the logging configuration. */
+final class ConsoleWarning {
+    private static final String GRADLE_WORKER_PROPERTY = "org.gradle.test.worker";
+
+    /** Never closed, because that would close the standard error of the process. */
+    private static final PrintStream PROCESS_ERROR =
+            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+
+    private ConsoleWarning() {}
+
+    static void print(String message) {
+        String warning = "WARNING: clusterjar: " + message;
+        System.err.println(warning);
+        // Gradle keeps System.err for its report, and shows only what the process itself writes.
+        if (System.getProperty(GRADLE_WORKER_PROPERTY) != null) {
+            PROCESS_ERROR.println(warning);
+        }
+    }
+}
