@@ -1,7 +1,7 @@
 package io.clusterjar.simulation;
 
-import io.clusterjar.access.Reruns;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Reruns;
 import java.util.Set;
 
 /**

@@ -16,9 +16,7 @@ final class ReplayVersion {
 
     /** Returns a message suffix if another version printed the line, otherwise an empty string. */
     static String hint(ReplayLine line) {
-        return line.by().equals(current())
-                ? ""
-                : "; " + otherVersion(line.by(), current());
+        return line.by().equals(current()) ? "" : "; " + otherVersion(line.by(), current());
     }
 
     /** Returns an explanation if the replay differs from the recorded run. */
@@ -36,7 +34,8 @@ final class ReplayVersion {
             return otherVersion(printedBy, running);
         }
         if (running.equals(UNRELEASED) || running.endsWith("-SNAPSHOT")) {
-            return "the cause is unknown, because another build of clusterjar " + running + " may have printed the line";
+            return "the cause is unknown, because another build of clusterjar " + running
+                    + " may have printed the line";
         }
         return "the test or the code under test has changed, or it uses nondeterministic input such as the system"
                 + " clock or unseeded randomness";

@@ -188,7 +188,9 @@ final class SeedRun implements Run, DeploymentListener {
                 settings.replayLine(seed, plan, trace).toString(),
                 trace,
                 probes,
-                expected == null ? Optional.empty() : ReplayVersion.describeDivergence(expected, trace, failure == null),
+                expected == null
+                        ? Optional.empty()
+                        : ReplayVersion.describeDivergence(expected, trace, failure == null),
                 events);
     }
 

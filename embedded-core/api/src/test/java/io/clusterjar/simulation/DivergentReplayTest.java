@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Isolated("replaces System.err")
 class DivergentReplayTest {
-    private static final Simulation SIMULATION = Simulation.of(EmbeddedRedis.builder()).duration(Duration.ofSeconds(1));
+    private static final Simulation SIMULATION =
+            Simulation.of(EmbeddedRedis.builder()).duration(Duration.ofSeconds(1));
     private static final Workload FAILING = run -> run.fail("charges", "charged twice");
     private static final String LINE = SIMULATION.runSeed(7).replayLine();
     private static final String OTHER_LINE = LINE.replaceFirst("trace=\\w+", "trace=1");
@@ -39,7 +40,9 @@ class DivergentReplayTest {
     void shouldWarnWhenAReplayDiffersAndPasses() {
         assertThat(SIMULATION.replay(OTHER_LINE).passed()).isTrue();
 
-        assertThat(console.toString(UTF_8)).containsOnlyOnce("the replay differs").contains("does not prove", "run seed 7,");
+        assertThat(console.toString(UTF_8))
+                .containsOnlyOnce("the replay differs")
+                .contains("does not prove", "run seed 7,");
     }
 
     @Test
@@ -55,7 +58,8 @@ class DivergentReplayTest {
     void shouldNotWarnWhenAReplayIsExactOrFailsOrChecksAFailure() {
         SIMULATION.replay(LINE);
         try (PreparedRun prepared = SIMULATION.prepare(OTHER_LINE)) {
-            assertThat(Reruns.play(SIMULATION, prepared, FAILING, run -> {}, violation -> true).report())
+            assertThat(Reruns.play(SIMULATION, prepared, FAILING, run -> {}, violation -> true)
+                            .report())
                     .contains("the replay differs")
                     .doesNotContain("does not prove");
         }
@@ -71,6 +75,7 @@ class DivergentReplayTest {
         "unreleased, unreleased, false"
     })
     void shouldBlameTheCodeUnderTestOnlyWhenTheBuildIsTheSame(String printedBy, String running, boolean blames) {
-        assertThat(ReplayVersion.cause(printedBy, running).contains("code under test")).isEqualTo(blames);
+        assertThat(ReplayVersion.cause(printedBy, running).contains("code under test"))
+                .isEqualTo(blames);
     }
 }

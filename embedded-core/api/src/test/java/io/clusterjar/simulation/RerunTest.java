@@ -95,6 +95,37 @@ class RerunTest {
     }
 
     @Test
+    void shouldShowTheFirstDifferingBytesWhenAWriteIsLong() {
+        FakeApp app =
+                failing(() -> "HSET " + "x".repeat(5000) + " free=" + leaked.incrementAndGet() + "y".repeat(5000));
+
+        assertThat(SIMULATION.workload(app).runSeed(1).remark().orElseThrow())
+                .containsSubsequence("first: ", "\"HSET x", "at offset 4971", "free=1y", "second: ", "free=2y")
+                .hasSizeLessThan(2000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, at offset", "1, too long to keep"})
+    void shouldKeepLongWritesUpToALimit(int excessWrites, String expected) {
+        TraceLog log = new TraceLog(100, 100);
+        TraceComparison comparison = new TraceComparison(log, 0);
+        int writes = TraceLog.MAX_LONG_DATA_BYTES / RunTrace.MAX_DATA_BYTES + excessWrites;
+
+        for (Consumer<TraceEvent> observer : List.of(log, comparison)) {
+            try (VirtualTimeRuntime runtime = new VirtualTimeRuntime(1)) {
+                runtime.trace().observe(observer);
+                byte[] data = new byte[RunTrace.MAX_DATA_BYTES];
+                for (int i = 1; i <= writes; i++) {
+                    data[data.length - 1] = (byte) (i == writes ? leaked.incrementAndGet() : 0);
+                    runtime.trace().bytes("app-1", "main", "writes", data, 0, data.length);
+                }
+            }
+        }
+
+        assertThat(comparison.describe()).contains(expected);
+    }
+
+    @Test
     void shouldKeepTheFailureWhenTheSecondRunPasses() {
         SeedResult result = SIMULATION
                 .workload(new FakeApp(run -> run.schedule(ofSeconds(3), () -> {

@@ -112,8 +112,7 @@ class SimulationTest {
 
         assertThat(simulation.replay(first.replayLine())).isEqualTo(first);
         assertThat(first.remark()).isEmpty();
-        assertThat(changed.replay(first.replayLine()).report())
-                .contains("the replay differs from the original run");
+        assertThat(changed.replay(first.replayLine()).report()).contains("the replay differs from the original run");
     }
 
     @Test

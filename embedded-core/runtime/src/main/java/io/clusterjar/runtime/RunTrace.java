@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  */
 public final class RunTrace {
     /** The number of bytes that an event keeps of the data that it hashes. */
-    public static final int MAX_PREVIEW_BYTES = 160;
+    public static final int MAX_DATA_BYTES = 1 << 20;
 
     private static final byte[] NO_DATA = {};
 
@@ -50,8 +50,8 @@ public final class RunTrace {
         }
         loop.traceValue(dataHash);
         if (!observers.isEmpty()) {
-            byte[] preview = Arrays.copyOfRange(data, offset, offset + Math.min(lengthBytes, MAX_PREVIEW_BYTES));
-            publish(instance, thread, event, lengthBytes, preview);
+            byte[] kept = Arrays.copyOfRange(data, offset, offset + Math.min(lengthBytes, MAX_DATA_BYTES));
+            publish(instance, thread, event, lengthBytes, kept);
         }
     }
 
@@ -61,8 +61,8 @@ public final class RunTrace {
         loop.traceValue(value);
     }
 
-    private void publish(String instance, String thread, String event, long value, byte[] preview) {
-        TraceEvent published = new TraceEvent(loop.baseNs(), instance, thread, event, value, preview, loop.traceHash());
+    private void publish(String instance, String thread, String event, long value, byte[] kept) {
+        TraceEvent published = new TraceEvent(loop.baseNs(), instance, thread, event, value, kept, loop.traceHash());
         for (int i = 0; i < observers.size(); i++) {
             observers.get(i).accept(published);
         }

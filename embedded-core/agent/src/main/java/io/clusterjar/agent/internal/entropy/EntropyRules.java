@@ -4,7 +4,7 @@ import io.clusterjar.agent.internal.rewrite.Rules;
 import java.util.List;
 import java.util.Random;
 
-/** The rules for random numbers, identity hashes, process IDs and results that depend on the processor. */
+/** The rules for random numbers, identity hashes, the machine's figures and results that depend on the processor. */
 public final class EntropyRules {
 
     /** The JDK classes that hash the application's objects. */
@@ -36,6 +36,7 @@ public final class EntropyRules {
         Rules.VisitorFactory visitor = (next, context) -> new EntropyVisitor(next, context, hooks);
         rules.visitApplication(visitor);
         rules.visitJdk(visitor, HASHING_JDK_CLASSES);
+        rules.onEntry("java/lang/Object.toString()Ljava/lang/String;", OrderHooks.class, "beforeHash");
         registerTableSizes(rules);
         registerGenerators(rules);
         registerHost(rules);
@@ -86,6 +87,13 @@ public final class EntropyRules {
         for (String name : List.of("getTotalSpace", "getFreeSpace", "getUsableSpace")) {
             rules.redirect("java/io/File." + name + "()J", hooks, name);
         }
+        for (String name : List.of("TotalSpace", "UsableSpace", "UnallocatedSpace")) {
+            rules.redirect("java/nio/file/FileStore.get" + name + "()J", hooks, "store" + name);
+        }
+        for (String name : List.of("maxMemory", "totalMemory", "freeMemory")) {
+            rules.redirect("java/lang/Runtime." + name + "()J", hooks, name);
+        }
+        ManagementHooks.register(rules);
     }
 
     /** The last bit of these functions depends on the processor and the JVM. It can decide a retry's delay. */

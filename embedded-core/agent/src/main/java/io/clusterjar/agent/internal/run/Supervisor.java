@@ -1,6 +1,7 @@
 package io.clusterjar.agent.internal.run;
 
 import io.clusterjar.access.AppWorkload;
+import io.clusterjar.agent.internal.entropy.ProcessStart;
 import io.clusterjar.agent.internal.process.SimProcess;
 import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.internal.simulation.app.AppInstance;
@@ -69,6 +70,7 @@ final class Supervisor implements AppProcess {
         process = started;
         ready = false;
         started.setClockSkewNs(skew.toNanos());
+        ProcessStart.of(started);
         application.startAwaited(started, "main", () -> launch(started));
     }
 

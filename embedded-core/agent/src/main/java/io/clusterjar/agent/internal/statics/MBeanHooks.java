@@ -1,5 +1,6 @@
 package io.clusterjar.agent.internal.statics;
 
+import io.clusterjar.agent.internal.entropy.ManagementHooks;
 import io.clusterjar.agent.internal.process.SimProcess;
 import io.clusterjar.agent.internal.process.Task;
 import java.lang.management.ManagementFactory;
@@ -29,10 +30,10 @@ public final class MBeanHooks {
         try {
             MBeanServer server = MBeanServerFactory.newMBeanServer();
             for (PlatformManagedObject bean : List.of(
-                    ManagementFactory.getRuntimeMXBean(),
-                    ManagementFactory.getOperatingSystemMXBean(),
-                    ManagementFactory.getMemoryMXBean(),
-                    ManagementFactory.getThreadMXBean())) {
+                    ManagementHooks.getRuntimeMXBean(),
+                    ManagementHooks.getOperatingSystemMXBean(),
+                    ManagementHooks.getMemoryMXBean(),
+                    ManagementHooks.getThreadMXBean())) {
                 server.registerMBean(bean, bean.getObjectName());
             }
             return server;

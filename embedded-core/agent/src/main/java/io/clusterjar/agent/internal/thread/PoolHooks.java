@@ -1,5 +1,7 @@
 package io.clusterjar.agent.internal.thread;
 
+import static io.clusterjar.agent.internal.entropy.HostHooks.PROCESSORS;
+
 import io.clusterjar.agent.internal.process.JdkThreads;
 import io.clusterjar.agent.internal.process.Task;
 import java.util.Objects;
@@ -15,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the work of the JVM's shared pools to the {@link ProcessPools} of the current process. */
 public final class PoolHooks {
-    /** The number of processors of every simulated machine. It determines the size of many thread pools. */
-    private static final int PROCESSORS = 2;
 
     private static final int LEAVES_PER_PROCESSOR = 4;
     /** Created before any hook runs, so that its size is that of the real machine. */

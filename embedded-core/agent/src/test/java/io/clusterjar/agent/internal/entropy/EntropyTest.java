@@ -98,6 +98,12 @@ class EntropyTest {
     }
 
     @Test
+    void shouldRepeatTheHashInTheTextOfAnObjectWithoutToString() {
+        assertThat(PROBE.call(1, Orders.class, "defaultText", "app-1"))
+                .isEqualTo(PROBE.call(1, Orders.class, "defaultText", "app-1"));
+    }
+
+    @Test
     void shouldIterateImmutableCollectionsAlikeInEveryJvm() {
         assertThat(PROBE.call(1, Orders.class, "immutableOrders", "app-1"))
                 .containsExactly("[[b, a], [a, b, c, d, e], {1=1, 2=2, 3=3}]");
@@ -239,6 +245,10 @@ class EntropyTest {
     }
 
     static final class Orders {
+        static Object defaultText() {
+            return List.of(new Object(), new byte[0]).toString();
+        }
+
         @SuppressWarnings("FutureReturnValueIgnored") // The future is only a key.
         static Object identityOrders() {
             List<Class<?>> classes = List.of(Color.class, Key.class, Shuffled.class, Listener.class);

@@ -2,6 +2,7 @@ package io.clusterjar.internal.simulation.app;
 
 import io.clusterjar.runtime.TraceEvent;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,16 +48,16 @@ public final class TraceComparison implements Consumer<TraceEvent> {
                     : "the first " + identical + " events are identical, and later ones are not compared; shorten the"
                             + " run to see the difference";
         }
-        String inFirst = first.event(identical)
-                .map(event -> event.describe(startNs))
+        Optional<TraceEvent> original = first.event(identical);
+        String inFirst = original.map(event -> event.describeAgainst(different == null ? event : different, startNs))
                 .orElse(identical < first.count() ? "another event, too late in the run to be kept" : "ended");
-        String inSecond = different == null ? "ended" : different.describe(startNs);
+        String inSecond = different == null ? "ended" : different.describeAgainst(original.orElse(different), startNs);
         StringBuilder out = new StringBuilder("first difference, after " + identical + " identical events:");
         preceding.forEach(event -> out.append("\n  both:   ").append(event.describe(startNs)));
         out.append("\n  first:  ").append(inFirst).append("\n  second: ").append(inSecond);
         if (inFirst.equals(inSecond)) {
-            out.append("\n  the difference is in data that is not shown, such as the JVM's real metrics in a"
-                    + " response, or in what the test did before this event");
+            out.append("\n  the difference is in data that was too long to keep, or in what"
+                    + " the test did before this event");
         }
         return out.toString();
     }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * The events of one run, kept for a comparison with a second run. It holds the first events in full, and a 32-bit hash
- * of many more, in at most 25 MB. Used only by the thread that has control.
+ * of many more, in at most 35 MB. Used only by the thread that has control.
  */
 public final class TraceLog implements Consumer<TraceEvent> {
     /** The default number of events that are kept in full. */
@@ -18,11 +18,15 @@ public final class TraceLog implements Consumer<TraceEvent> {
     /** The default number of events whose hash is kept. */
     public static final int MAX_HASHES = 2_097_152;
 
+    /** The total size of the long writes that are kept whole. Of later ones, only the start is kept. */
+    public static final int MAX_LONG_DATA_BYTES = 8 << 20;
+
     private final int maxEvents;
     private final int maxHashes;
     private final List<TraceEvent> events = new ArrayList<>();
     private int[] hashes = new int[256];
     private long count;
+    private long longDataBytes;
 
     public TraceLog(int maxEvents, int maxHashes) {
         this.maxEvents = maxEvents;
@@ -32,7 +36,8 @@ public final class TraceLog implements Consumer<TraceEvent> {
     @Override
     public void accept(TraceEvent event) {
         if (count < maxEvents) {
-            events.add(event);
+            longDataBytes += event.hiddenBytes();
+            events.add(longDataBytes <= MAX_LONG_DATA_BYTES ? event : event.truncated());
         }
         if (count < maxHashes) {
             if (count == hashes.length) {
