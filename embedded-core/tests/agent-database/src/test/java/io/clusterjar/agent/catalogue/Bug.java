@@ -17,6 +17,42 @@ enum Bug {
     PEEK_THEN_POP(Kind.RACE, Setup.JEDIS, PeekThenPop::new, "Workers read the head of a queue, and pop it later"),
     UNIQUE_BY_CACHE(Kind.RACE, Setup.JEDIS, UniqueByCache::new, "Only a Redis set keeps SQL rows unique"),
     DELETE_THEN_REBUILD(Kind.RACE, Setup.JEDIS, DeleteThenRebuild::new, "A list is rebuilt with `DEL`, then `RPUSH`"),
+    WRITE_BEHIND_1S(
+            Kind.JOB,
+            Setup.LETTUCE,
+            () -> new WriteBehind(1_000, JobExample.Timing.FIXED_DELAY),
+            "A job calls `GET`, then `DEL`, every 1 s"),
+    WRITE_BEHIND_5S(
+            Kind.JOB,
+            Setup.LETTUCE,
+            () -> new WriteBehind(5_000, JobExample.Timing.FIXED_DELAY),
+            "A job calls `GET`, then `DEL`, every 5 s"),
+    WRITE_BEHIND_20S(
+            Kind.JOB,
+            Setup.LETTUCE,
+            () -> new WriteBehind(20_000, JobExample.Timing.FIXED_RATE),
+            "A job calls `GET`, then `DEL`, every 20 s"),
+    IDLE_CLEANUP_2S(
+            Kind.JOB,
+            Setup.JEDIS,
+            () -> new IdleCleanup(2_000, JobExample.Timing.FIXED_RATE),
+            "A job deletes a session that was just used, every 2 s"),
+    IDLE_CLEANUP_10S(
+            Kind.JOB,
+            Setup.JEDIS,
+            () -> new IdleCleanup(10_000, JobExample.Timing.FIXED_DELAY),
+            "A job deletes a session that was just used, every 10 s"),
+    CACHE_REFRESH_3S(
+            Kind.JOB,
+            Setup.JEDIS,
+            () -> new CacheRefresh(3_000, JobExample.Timing.FIXED_DELAY),
+            "A job caches an old row, every 3 s"),
+    CACHE_REFRESH_15S(
+            Kind.JOB,
+            Setup.JEDIS,
+            () -> new CacheRefresh(15_000, JobExample.Timing.FIXED_RATE),
+            "A job caches an old row, every 15 s"),
+    READ_FROM_REPLICA(Kind.LAG, Setup.REPLICA, ReadFromReplica::new, "A request reads its write from a replica"),
     INCR_THEN_EXPIRE(Kind.FAULT, Setup.LETTUCE, IncrThenExpire::new, "`INCR`, then `EXPIRE`"),
     SETNX_THEN_EXPIRE(Kind.FAULT, Setup.JEDIS, SetnxThenExpire::new, "`SETNX`, then `EXPIRE`"),
     LEASE_WITHOUT_FENCING(
@@ -36,11 +72,18 @@ enum Bug {
             Setup.SENTINEL,
             CounterLostInFailover::new,
             "A failover loses the `INCR` behind a unique number"),
-    RARE_REFUND(Kind.FAULT, Setup.JEDIS, RareRefund::new, "Two writes without `MULTI`, in one request of twenty");
+    RARE_REFUND(Kind.FAULT, Setup.JEDIS, RareRefund::new, "Two writes without `MULTI`, in one request of twenty"),
+    RENEWAL_GIVES_UP(
+            Kind.FAULT,
+            Setup.JEDIS,
+            () -> new RenewalGivesUp(10_000, JobExample.Timing.FIXED_DELAY),
+            "A lease is no longer renewed after three failed attempts");
 
     /** What a bug needs in order to show, with its workload and the number of seeds that must find it. */
     enum Kind {
         RACE(4, 20, 10),
+        JOB(4, 60, 10),
+        LAG(4, 20, 10),
         FAULT(1, 60, 30);
 
         final int clients;
@@ -59,6 +102,7 @@ enum Bug {
         JEDIS,
         LETTUCE,
         HTTP,
+        REPLICA,
         SENTINEL
     }
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * <ul>
  *   <li>{@code catalogue.rows}: a regular expression to find in the name or the kind of a {@link Bug}
  *   <li>{@code catalogue.mix}: the fault mix, {@code application} by default
- *   <li>{@code catalogue.seeds}: the number of seeds, by default 10 for a race and 30 for the others
+ *   <li>{@code catalogue.seeds}: the number of seeds, by default 30 for a bug that needs a fault and 10 for the others
  *   <li>{@code catalogue.twins}: {@code true} runs the correct twins
  *   <li>{@code catalogue.faults}: {@code true} or {@code false} overrides whether the mix applies to a row
  * </ul>
@@ -57,7 +57,7 @@ public final class Catalogue {
         }
         Simulation deployment = bug.setup == Bug.Setup.SENTINEL
                 ? Simulation.of(EmbeddedSentinel.builder().replicas(2))
-                : Simulation.of(EmbeddedRedis.builder());
+                : Simulation.of(EmbeddedRedis.builder().replicas(bug.setup == Bug.Setup.REPLICA ? 1 : 0));
         Simulation simulation = deployment
                 .workload(workload)
                 .duration(Duration.ofSeconds(bug.kind.rounds))

@@ -27,7 +27,7 @@ interface Example {
 
     void wrong(Service app, Request request) throws Exception;
 
-    /** Keeps the rule under every fault, including the loss of writes that Redis has acknowledged. */
+    /** Keeps the rule. For the kinds RACE and FAULT, it also does if Redis loses acknowledged writes. */
     void correct(Service app, Request request) throws Exception;
 
     /** Checks the rule, after the faults and all requests have ended. */

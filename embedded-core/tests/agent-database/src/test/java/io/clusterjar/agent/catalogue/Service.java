@@ -9,6 +9,11 @@ import io.lettuce.core.api.sync.RedisCommands;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.HostAndPort;
@@ -21,6 +26,9 @@ public final class Service implements Application {
     private Example example;
     private boolean twin;
     private UnifiedJedis jedis;
+    private UnifiedJedis replica;
+    private ScheduledExecutorService timer;
+    private Future<?> job;
     private RedisCommands<String, String> lettuce;
 
     @Override
@@ -41,6 +49,25 @@ public final class Service implements Application {
                 pool.setMaxWait(Duration.ofSeconds(10));
             }
             jedis = connect(instance.redis(), pool);
+        }
+        if (bug.setup == Bug.Setup.REPLICA) {
+            replica = RedisClient.create(
+                    HostAndPort.from(instance.run().redis().replicas().get(0).address()));
+        }
+        if (example instanceof JobExample periodic && instance.name().equals("app-1")) {
+            timer = Executors.newScheduledThreadPool(1);
+            job = periodic.schedule(timer, this, twin);
+        }
+    }
+
+    /** Lets the job's current run end. Throws if the job has failed. */
+    void stopJob() throws Exception {
+        if (job.isDone()) {
+            job.get();
+        }
+        timer.shutdown();
+        if (!timer.awaitTermination(1, TimeUnit.MINUTES)) {
+            throw new TimeoutException("The job is still running");
         }
     }
 
@@ -65,6 +92,10 @@ public final class Service implements Application {
         } else {
             example.wrong(this, request);
         }
+    }
+
+    UnifiedJedis replica() {
+        return replica;
     }
 
     UnifiedJedis jedis() {

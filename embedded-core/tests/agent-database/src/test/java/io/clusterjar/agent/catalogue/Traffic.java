@@ -49,9 +49,17 @@ public final class Traffic implements Scenario {
                 Example.Request request = new Example.Request(round, client);
                 replies.add(clients.submit(() -> send(instances, example, request)));
             }
+            if (bug.kind == Bug.Kind.JOB) { // As in most tests, the rounds then drift away from whole seconds.
+                for (Future<Boolean> reply : replies) {
+                    reply.get();
+                }
+            }
             run.sleep(Duration.ofSeconds(1));
         }
         instances.awaitRecovery();
+        if (bug.kind == Bug.Kind.JOB) {
+            first.execute(() -> first.bean(Service.class).stopJob());
+        }
         for (Future<Boolean> reply : replies) {
             if (reply.get()) {
                 run.reached(SERVED);
