@@ -28,6 +28,8 @@ public final class VirtualNetwork {
     private final List<MessageFilter> filters = new ArrayList<>();
     private final List<PowerOutage> outages = new ArrayList<>();
     private final Map<String, String> colocations = new HashMap<>();
+    final ReplicationTransit replicationTransit = new ReplicationTransit();
+
     /**
      * Guarded by itself. Each watcher stores its index for O(1) removal, because a large cluster has millions of
      * streams.

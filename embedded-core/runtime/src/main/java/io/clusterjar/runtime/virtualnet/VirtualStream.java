@@ -74,6 +74,7 @@ public final class VirtualStream extends AbstractStream implements Pipe.SegmentS
         VirtualStream client = new VirtualStream(network, owner, listener.owner(), plane, local, to, null, null);
         client.handler = handler;
         network.watch(client.in);
+        network.replicationTransit.applyTo(client.in);
         owner.addStream(client);
         NetworkLoop loop = owner.eventLoop();
         client.connectDeadline = loop.schedule(loop.nowNs() + client.in.times().connectTimeoutNs(), new Runnable() {

@@ -1,5 +1,8 @@
 package io.clusterjar.agent.internal.process;
 
+import io.clusterjar.access.Handles;
+import io.clusterjar.runtime.virtualnet.ReplicationTransit;
+import io.clusterjar.runtime.virtualnet.VirtualNetwork;
 import java.util.random.RandomGenerator;
 
 /** The seeded times that the calls on one connection take. They let other requests run between any two calls. */
@@ -14,13 +17,33 @@ public final class CallDelays {
 
     private static final int SLOW_FACTOR = 20;
 
+    /** Replication takes no time for a part of each period, so that a wait for equal offsets ends under any load. */
+    private static final long CATCH_UP_NS = 125_000_000;
+
+    /** Not a round number, so that periodic requests do not always fall into that part. */
+    private static final long CATCH_UP_PERIOD_NS = 877_000_000;
+
     private final RandomGenerator random;
 
     /** Creates the delays of a process' connection, given its position among those of its kind. */
     public CallDelays(SimProcess process, String kind, int ordinal) {
-        random = process.scheduler()
-                .run()
-                .random(kind + " " + process.name() + " " + process.incarnation() + " " + ordinal);
+        this(process.scheduler(), kind + " " + process.name() + " " + process.incarnation() + " " + ordinal);
+    }
+
+    private CallDelays(Scheduler scheduler, String purpose) {
+        random = scheduler.run().random(purpose);
+    }
+
+    /** Makes the stream from each master to its replicas take as long as a request. */
+    public static void delayReplication(Scheduler scheduler) {
+        VirtualNetwork network = Handles.deployment(scheduler.run().deployment())
+                .launcher()
+                .runtime()
+                .network();
+        ReplicationTransit.set(network, link -> {
+            CallDelays delays = new CallDelays(scheduler, "replication " + link.from() + " " + link.to());
+            return () -> scheduler.nowNs() % CATCH_UP_PERIOD_NS < CATCH_UP_NS ? 0 : delays.nextNs();
+        });
     }
 
     /** Returns the time that a request or a reply takes. */

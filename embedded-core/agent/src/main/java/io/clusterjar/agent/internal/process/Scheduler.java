@@ -46,6 +46,7 @@ public final class Scheduler {
     private final List<Runnable> closeActions = new ArrayList<>();
     private final Runnable dispatch = this::dispatch;
     private Limits limits = DEFAULT_LIMITS;
+    private @Nullable JobDelays jobDelays;
     private long instantNs;
     private int switchesAtInstant;
     private boolean dispatching;
@@ -98,6 +99,15 @@ public final class Scheduler {
 
     public void setLimits(Limits newLimits) {
         limits = newLimits;
+    }
+
+    @Nullable
+    JobDelays jobDelays() {
+        return jobDelays;
+    }
+
+    public void setJobDelays(JobDelays delays) {
+        jobDelays = delays;
     }
 
     Handoff handoff() {

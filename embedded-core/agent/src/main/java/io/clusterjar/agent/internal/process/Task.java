@@ -1,6 +1,5 @@
 package io.clusterjar.agent.internal.process;
 
-import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.runtime.simthread.SimThread;
 import io.clusterjar.runtime.simthread.SimThreadStuckException;
 import java.util.ArrayList;
@@ -33,6 +32,7 @@ public final class Task extends SimThread {
     private final long key;
     private final Pacing pacing = new Pacing(this);
     private final Permit permit = new Permit(this);
+    private final TaskTimer timer = new TaskTimer(this);
     private final List<Object> enteredMonitors = new ArrayList<>();
     private final List<Task> joiners = new ArrayList<>(0);
     private volatile State state = State.READY;
@@ -41,7 +41,6 @@ public final class Task extends SimThread {
     /** The monitor, lock or task that the current wait is for. */
     private @Nullable Object awaited;
 
-    private Timers.@Nullable Timer timer;
     private @Nullable Throwable failure;
     private int outsideDepth;
     private boolean started;
@@ -150,7 +149,7 @@ public final class Task extends SimThread {
         return switch (state) {
             case READY -> isMonitorFree() ? Thread.State.RUNNABLE : Thread.State.BLOCKED;
             case RUNNING -> Thread.State.RUNNABLE;
-            case BLOCKED -> timer == null ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+            case BLOCKED -> timer.isSet() ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
             case ENDED, ABANDONED -> Thread.State.TERMINATED;
         };
     }
@@ -240,7 +239,7 @@ public final class Task extends SimThread {
             interruptPending = Thread.interrupted();
             wait = kind;
             awaited = target;
-            timer = untilNs == NEVER ? null : scheduler.schedule(untilNs, () -> endWait(Wake.TIMEOUT));
+            timer.onWaitStarted(kind, untilNs);
             state = State.BLOCKED;
             if (kind == Wait.MONITOR) {
                 endWait(Wake.SIGNAL); // the scheduler picks it once the monitor is free
@@ -252,7 +251,7 @@ public final class Task extends SimThread {
             outsideDepth--;
         }
         throwIfKilled();
-        return wake;
+        return timer.holdAfter(wake);
     }
 
     private void suspend() {
@@ -285,8 +284,7 @@ public final class Task extends SimThread {
         if (state != State.BLOCKED) {
             return false;
         }
-        Timers.cancel(timer);
-        timer = null;
+        timer.onWaitEnded(reason);
         wake = reason;
         state = State.READY;
         scheduler.makeReady(this);
@@ -298,6 +296,10 @@ public final class Task extends SimThread {
     /** Returns the position in the start order of the process, from 1. */
     public int ordinal() {
         return ordinal;
+    }
+
+    TaskTimer timer() {
+        return timer;
     }
 
     long key() {
@@ -334,7 +336,7 @@ public final class Task extends SimThread {
         if (state == State.READY && monitor != null && !killed) {
             return scheduler.monitors().holder(monitor);
         }
-        if (state != State.BLOCKED || timer != null) {
+        if (state != State.BLOCKED || timer.isSet()) {
             return null;
         }
         Thread owner = wait == Wait.PARK ? JdkThreads.owner(awaited) : null;

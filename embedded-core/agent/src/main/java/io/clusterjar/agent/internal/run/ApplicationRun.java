@@ -11,6 +11,8 @@ import io.clusterjar.agent.internal.loader.ApplicationLogs;
 import io.clusterjar.agent.internal.loader.LoaderPool;
 import io.clusterjar.agent.internal.net.Host;
 import io.clusterjar.agent.internal.net.Hosts;
+import io.clusterjar.agent.internal.process.CallDelays;
+import io.clusterjar.agent.internal.process.JobDelays;
 import io.clusterjar.agent.internal.process.Scheduler;
 import io.clusterjar.agent.internal.process.SimProcess;
 import io.clusterjar.agent.internal.process.Task;
@@ -70,6 +72,8 @@ final class ApplicationRun implements Instances {
         }
         ApplicationLogs.printHeading(run.seed());
         spec.all().forEach(this::addInstances);
+        scheduler.setJobDelays(new JobDelays(test, AppWorkload.instancesOf(run)));
+        CallDelays.delayReplication(scheduler);
         var unused = Hosts.of(run).add(TEST, Host.Kind.PLAIN, test::isAlive);
         // Keeps a run that ends with its threads alive while instances are down before their first start.
         run.thread("start-up", () -> {

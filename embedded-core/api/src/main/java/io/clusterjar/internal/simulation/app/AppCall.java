@@ -37,6 +37,7 @@ public final class AppCall {
     private String thread;
     private long sentNs;
     private long executedNs;
+    private long replicaLagBytes;
     private @Nullable Interruption interruption;
     private @Nullable String result;
 
@@ -77,6 +78,7 @@ public final class AppCall {
     /** Records that the server has the call now. Reports order calls by this time, which decides a race. */
     public void onExecuted() {
         executedNs = calls.nowNs();
+        replicaLagBytes = text.protocol() == CallText.Protocol.REDIS ? calls.lagBytes(server()) : 0;
         calls.moveToEnd(this);
     }
 
@@ -117,6 +119,7 @@ public final class AppCall {
     /** Returns the text with the reply, and with the fault that has selected the call. */
     String withResult() {
         return ReportText.truncate(text.text(), MAX_SHOWN_CHARS) + " -> " + (result == null ? "no reply yet" : result)
+                + (replicaLagBytes > 0 ? " (replica " + server() + " was " + replicaLagBytes + " bytes behind)" : "")
                 + (interruption == null ? "" : " (fault: " + interruption.action() + ")");
     }
 

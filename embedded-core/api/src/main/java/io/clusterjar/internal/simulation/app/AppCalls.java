@@ -2,6 +2,7 @@ package io.clusterjar.internal.simulation.app;
 
 import io.clusterjar.ActiveFault;
 import io.clusterjar.internal.deployment.Deployment;
+import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.spec.FaultValue;
 import io.clusterjar.internal.report.ReportText;
 import io.clusterjar.internal.timeline.ClientLanes.Outcome;
@@ -156,6 +157,18 @@ public final class AppCalls {
         if (call.text().protocol() == CallText.Protocol.HTTP) {
             record(call.client() + " HTTP", call.withResult(), sentNs, outcome);
         }
+    }
+
+    /** Returns the part of its master's stream that a node lacks, or 0 if it is no replica. */
+    long lagBytes(String endpoint) {
+        for (Server node : deployment.nodes()) {
+            if (node.name().equals(endpoint) && node.isRunning()) {
+                return node.master()
+                        .map(master -> master.replicationOffset() - node.replicationOffset())
+                        .orElse(0L);
+            }
+        }
+        return 0;
     }
 
     private boolean isRequestOfTest(AppCall call) {

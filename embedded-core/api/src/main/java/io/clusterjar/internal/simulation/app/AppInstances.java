@@ -33,7 +33,7 @@ public final class AppInstances {
     }
 
     /** Returns true if a client is an instance that has completed its start-up. */
-    boolean isServing(String client) {
+    public boolean isServing(String client) {
         return has(client) && named(client).isServing();
     }
 

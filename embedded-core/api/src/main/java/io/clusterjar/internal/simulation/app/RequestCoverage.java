@@ -21,8 +21,11 @@ public final class RequestCoverage {
     private final Set<String> probes = new LinkedHashSet<>();
     private int open;
 
+    private long started;
+
     public void onRequestStarted(String instance) {
         openByInstance.merge(instance, 1, Integer::sum);
+        started++;
         if (++open > 1) {
             probes.add(OVERLAP);
         }
@@ -31,6 +34,14 @@ public final class RequestCoverage {
     public void onRequestEnded(String instance) {
         openByInstance.merge(instance, -1, Integer::sum);
         open--;
+    }
+
+    public long startedRequests() {
+        return started;
+    }
+
+    public boolean hasOpenRequests() {
+        return open > 0;
     }
 
     /** Records that a running instance is paused or killed. */

@@ -26,7 +26,15 @@ class CatalogueTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource(names = {"COUNT_THEN_ADD", "NO_TRANSACTION", "LEASE_WITHOUT_FENCING", "RETRIED_COMMIT"})
+    @EnumSource(
+            names = {
+                "COUNT_THEN_ADD",
+                "NO_TRANSACTION",
+                "LEASE_WITHOUT_FENCING",
+                "RETRIED_COMMIT",
+                "WRITE_BEHIND_20S",
+                "READ_FROM_REPLICA"
+            })
     void shouldTellABugFromItsTwin(Bug bug) {
         assertFound(bug);
         assertPasses(Trial.correct(bug), 3);

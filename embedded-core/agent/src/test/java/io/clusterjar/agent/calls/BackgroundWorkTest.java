@@ -1,0 +1,158 @@
+package io.clusterjar.agent.calls;
+
+import static io.clusterjar.agent.DeploymentType.STANDALONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.agent.Application;
+import io.clusterjar.agent.ApplicationWorkload;
+import io.clusterjar.agent.Instance;
+import io.clusterjar.agent.Instances;
+import io.clusterjar.agent.Scenario;
+import io.clusterjar.agent.SimulatedApplication;
+import io.clusterjar.simulation.Run;
+import io.clusterjar.simulation.SeedResult;
+import io.clusterjar.simulation.Simulation;
+import io.clusterjar.simulation.plan.FaultPlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+
+/** The limits of the delays that make jobs and replication meet requests. All sleeps are in virtual time. */
+class BackgroundWorkTest {
+    /** Has a job with two calls, and records how late it starts and how long it takes. */
+    public static class Worker implements Application {
+        final List<Long> lateMs = new ArrayList<>();
+        final List<Long> tookMs = new ArrayList<>();
+        Instance instance;
+
+        @Override
+        public void start(Instance started) {
+            instance = started;
+        }
+
+        Jedis connect(int node) {
+            return new Jedis(HostAndPort.from(instance.run().redis().node(node).address()));
+        }
+
+        void schedule(long periodMs) {
+            Jedis jedis = connect(0);
+            long originMs = System.currentTimeMillis();
+            Runnable job = () -> {
+                long startMs = System.currentTimeMillis();
+                lateMs.add(startMs - originMs - (lateMs.size() + 1) * periodMs);
+                jedis.get("views");
+                jedis.del("views");
+                tookMs.add(System.currentTimeMillis() - startMs);
+            };
+            var unused = Executors.newScheduledThreadPool(1)
+                    .scheduleAtFixedRate(job, periodMs, periodMs, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Sends a request each second, which begins this long after the job is due. Returns the test's longest pause. */
+    private static long sendRounds(Instance app, long periodMs, long phaseMs) {
+        app.execute(() -> app.bean(Worker.class).schedule(periodMs));
+        app.run().sleep(Duration.ofMillis(phaseMs));
+        long longestMs = 0;
+        for (int round = 0; round < 60; round++) {
+            app.execute(() -> {});
+            long startMs = app.run().nowMs();
+            app.run().sleep(Duration.ofSeconds(1));
+            longestMs = Math.max(longestMs, app.run().nowMs() - startMs);
+        }
+        return longestMs;
+    }
+
+    private static Worker worker(Instance app) {
+        return app.call(() -> app.bean(Worker.class));
+    }
+
+    @SimulatedApplication(value = Worker.class, deployment = STANDALONE, seeds = "1")
+    void shouldDelayAJobWithinTheLimitsWhenRequestsAreNear(Instance app) {
+        sendRounds(app, 3_000, 499);
+
+        assertThat(worker(app).lateMs).allMatch(ms -> ms >= 0 && ms <= 500).anyMatch(ms -> ms >= 499);
+        assertThat(Collections.max(worker(app).tookMs)).isBetween(200L, 220L);
+    }
+
+    @SimulatedApplication(value = Worker.class, deployment = STANDALONE, seeds = "1")
+    void shouldDelayNothingWhenRequestsAreMoreThanAFifthOfThePeriodAway(Instance app) {
+        assertThat(sendRounds(app, 1_000, 201)).isEqualTo(1_000);
+
+        assertThat(worker(app).lateMs).containsOnly(0L);
+        assertThat(Collections.max(worker(app).tookMs)).isLessThanOrEqualTo(40);
+    }
+
+    @SimulatedApplication(value = Worker.class, deployment = STANDALONE, seeds = "1")
+    void shouldEndAPauseOfTheTestLateWhenAJobIsDueJustAfterIt(Instance app) {
+        assertThat(sendRounds(app, 1_000, 951)).isBetween(1_049L, 1_050L);
+    }
+
+    @SimulatedApplication(value = Worker.class, deployment = STANDALONE, seeds = "1")
+    void shouldRunAJobOnTimeWhenTheTestWaitsForItAfterItsRequests(Instance app) {
+        sendRounds(app, 65_000, 0);
+
+        app.run().sleep(Duration.ofMillis(5_050));
+
+        assertThat(worker(app).lateMs).containsExactly(0L);
+        assertThat(worker(app).tookMs).hasSize(1);
+    }
+
+    @SimulatedApplication(value = Worker.class, deployment = STANDALONE, replicas = 1, seeds = "1")
+    void shouldConvergeWhenWritesNeverStop(Instances apps, Run run) {
+        Instance app = apps.any();
+        run.sleep(Duration.ofMillis(700));
+        AtomicBoolean done = new AtomicBoolean();
+        for (int i = 0; i < 16; i++) {
+            var unused = app.submit(() -> {
+                try (Jedis jedis = app.bean(Worker.class).connect(0)) {
+                    while (!done.get()) {
+                        jedis.incr("views");
+                    }
+                    return true;
+                }
+            });
+        }
+        run.sleep(Duration.ofMillis(20));
+        assertThat(run.redis().isConverged()).isFalse();
+
+        apps.awaitRecovery();
+
+        done.set(true);
+        assertThat(run.nowMs()).isLessThan(2_000);
+    }
+
+    public static class ReadsItsWrites implements Scenario {
+        @Override
+        public void run(Instances apps) {
+            Instance app = apps.any();
+            app.execute(() -> {
+                try (Jedis master = worker(app).connect(0);
+                        Jedis replica = worker(app).connect(1)) {
+                    for (int i = 0; i < 500; i++) {
+                        master.set("session:" + i, "user");
+                        assertThat(replica.get("session:" + i)).isNotNull();
+                    }
+                }
+            });
+        }
+    }
+
+    @Test
+    void shouldNameTheReplicaWhenAReadWasStale() {
+        SeedResult result = Simulation.of(EmbeddedRedis.builder().replicas(1))
+                .workload(ApplicationWorkload.of(Worker.class).scenario(ReadsItsWrites.class))
+                .runSeed(1, FaultPlan.NONE);
+
+        assertThat(result.report())
+                .containsPattern("GET session:\\d+ -> nil \\(replica node-2 was \\d+ bytes behind\\)");
+    }
+}
