@@ -323,8 +323,11 @@ final class SeedRun implements Run, DeploymentListener {
 
     @Override
     public void onFailure(String node, Throwable failure) {
-        if (failure
-                instanceof FaultyDisk.InjectedDiskException) { // like Redis, a node exits if it cannot write nodes.conf
+        // Like Redis, a node exits if it cannot write nodes.conf, and a replica if it cannot write its AOF.
+        if (failure instanceof FaultyDisk.InjectedDiskException
+                || deployment.nodes().stream()
+                        .anyMatch(it -> it.name().equals(node)
+                                && Handles.server(it).managedNode().disk().explains(failure))) {
             if (isOver()) {
                 schedule(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
             }

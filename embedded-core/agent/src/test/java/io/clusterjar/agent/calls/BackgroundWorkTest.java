@@ -130,6 +130,26 @@ class BackgroundWorkTest {
         assertThat(run.nowMs()).isLessThan(2_000);
     }
 
+    /** As in Redis, the replica exits. That is an effect of the fault, and not a crash of its own. */
+    @SimulatedApplication(
+            value = Worker.class,
+            deployment = STANDALONE,
+            replicas = 1,
+            config = "appendonly=yes",
+            faults = "@0s+8s fail-fsync node-2",
+            seeds = "1")
+    void shouldPassWhenAReplicaStopsBecauseOfADiskFault(Instances apps, Run run) {
+        for (int i = 0; i < 5; i++) {
+            run.redis().node(0).execute("INCR", "views");
+            run.sleep(Duration.ofSeconds(1));
+        }
+        assertThat(run.redis().node(1).isRunning()).isFalse();
+
+        apps.awaitRecovery();
+
+        assertThat(run.redis().node(1).execute("GET", "views")).isEqualTo("5");
+    }
+
     public static class ReadsItsWrites implements Scenario {
         @Override
         public void run(Instances apps) {

@@ -15,7 +15,6 @@ import io.clusterjar.internal.timeline.TimelineLane;
 import io.clusterjar.internal.timeline.TimelineRecorder;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.NodeRuntime;
-import io.clusterjar.runtime.disk.FaultyDisk;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -191,7 +190,7 @@ public final class NodeLifecycle {
         listener.onFailure(managedNode.name(), failure);
         SafeLog.log(
                 LazyLogger.of(NodeLifecycle.class),
-                failure instanceof FaultyDisk.InjectedDiskException || isCrashLoop(failure) ? Level.DEBUG : Level.ERROR,
+                managedNode.disk().explains(failure) || isCrashLoop(failure) ? Level.DEBUG : Level.ERROR,
                 managedNode.name() + ": stopped after an internal failure",
                 failure);
     }

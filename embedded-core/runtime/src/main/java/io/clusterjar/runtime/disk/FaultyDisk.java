@@ -30,6 +30,7 @@ public final class FaultyDisk implements Disk {
 
     private boolean failsFsync;
 
+    private boolean hasFailed;
     /** The start of the names of the files that cannot grow, or null. */
     private @Nullable String fullPrefix;
 
@@ -133,7 +134,13 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    private static InjectedDiskException failure(String operation, String error) {
+    /** Returns true if an injected error can have caused a node's exit. A replica exits at its next write. */
+    public boolean explains(Throwable exit) {
+        return hasFailed && exit instanceof UncheckedIOException;
+    }
+
+    private InjectedDiskException failure(String operation, String error) {
+        hasFailed = true;
         return new InjectedDiskException(operation + ": " + error);
     }
 
