@@ -60,7 +60,7 @@ final class Watchdog {
         if (info != null && owner != null && monitorPolls >= MONITOR_POLLS) {
             return "needs a monitor inside the JDK (" + info.getLockInfo().getClassName() + ") that thread "
                     + owner.name() + " holds while it waits at " + owner.location()
-                    + ". Do not block inside a callback such as that of ConcurrentHashMap.computeIfAbsent";
+                    + ". Do not block inside a callback of a synchronized collection; use a ConcurrentHashMap";
         }
         if (waitedMs >= limits.waitingMs() * (task.isOutside() ? OUTSIDE_FACTOR : 1)) {
             return "blocked for " + Durations.formatMs(waitedMs) + " of real time, which stops virtual time. It waits"

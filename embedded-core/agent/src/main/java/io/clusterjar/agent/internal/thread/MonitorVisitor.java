@@ -74,7 +74,7 @@ final class MonitorVisitor extends ClassVisitor {
                 }
                 if (opcode == Opcodes.MONITORENTER) {
                     super.visitInsn(Opcodes.DUP);
-                    beforeEnter.emit(mv, false);
+                    beforeEnter.emit(mv, context.inJdk());
                 }
                 super.visitInsn(opcode);
             }

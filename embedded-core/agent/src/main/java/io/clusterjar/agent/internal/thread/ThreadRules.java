@@ -112,6 +112,13 @@ public final class ThreadRules {
         Hook substitute = rules.hook(hooks, "substitute");
         Hook beforeEnter = rules.hook(hooks, "beforeEnter");
         rules.visitApplication((next, context) -> new MonitorVisitor(next, context, beforeEnter, substitute));
+        // Loading caches block in the callbacks of this map. Class loaders use it too, so the hook must be linked
+        // first.
+        MonitorHooks.beforeEnter(null);
+        rules.visitJdk(
+                (next, context) -> new MonitorVisitor(next, context, beforeEnter, substitute),
+                CONCURRENT + "ConcurrentHashMap",
+                "!" + CONCURRENT + "ConcurrentHashMap$*");
     }
 
     private static void pools(Rules rules) {

@@ -9,9 +9,10 @@ import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.runtime.simthread.SimThreads;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -133,7 +134,7 @@ class GuardsTest {
     @Test
     void shouldFailWhenThreadNeedsMonitorInsideJdk() {
         String message = programs.fails(() -> {
-            Map<String, String> cache = new ConcurrentHashMap<>();
+            Map<String, String> cache = Collections.synchronizedMap(new HashMap<>());
             start(
                     "loader",
                     () -> cache.computeIfAbsent("key", key -> {

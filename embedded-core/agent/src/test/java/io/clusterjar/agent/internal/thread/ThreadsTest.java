@@ -19,12 +19,15 @@ import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -131,6 +134,24 @@ class ThreadsTest {
             start("static", () -> Counter.pause(100, 2));
             Thread.sleep(50);
             assertThat(elapsedMs(() -> Counter.pause(10, 1))).isEqualTo(160);
+        });
+    }
+
+    /** Loading caches, such as Caffeine's, call their loader in this way. */
+    @Test
+    void shouldWaitInVirtualTimeWhenAnotherThreadComputesTheEntryOfAMap() {
+        programs.passes(() -> {
+            Map<String, String> cache = new ConcurrentHashMap<>();
+            start(
+                    "loader",
+                    () -> cache.computeIfAbsent("key", key -> {
+                        LockSupport.parkNanos(100_000_000);
+                        return "first";
+                    }));
+            Thread.sleep(1);
+            assertThat(elapsedMs(() -> cache.computeIfAbsent("key", key -> "second")))
+                    .isEqualTo(99);
+            assertThat(cache).containsEntry("key", "first");
         });
     }
 
