@@ -22,9 +22,9 @@ class ReasonCodesPageTest {
             A code keeps its name and its meaning, and later releases can add codes. The text names the node, file or
             address, and its wording can change.
 
-            "Ready" states whether this reason alone leaves the machine ready. One fault can cause several reasons.
+            "Not ready when" describes the machine if it has only this reason. One fault can cause several reasons.
 
-            | Code | Meaning | Ready | Remedy |
+            | Code | Meaning | Not ready when | Remedy |
             |---|---|---|---|
             """;
 
@@ -58,152 +58,152 @@ class ReasonCodesPageTest {
             case SETTLING ->
                 row(
                         "A machine starts, loads or closes, or the site forms or repairs itself",
-                        "Not while starting, loading or closing",
+                        "The machine starts, loads or closes",
                         "Wait. If it lasts for minutes, check the disks, and that all machines reach each other on "
                                 + "all ports.");
             case NODE_STOPPED ->
                 row(
                         "A node has stopped, as after a failed write with `appendfsync always`",
-                        "No",
+                        "Always",
                         "Remove the cause that the text names. The node restarts by itself.");
             case RESTART_NEEDED ->
                 row(
                         "A thread or a class has failed, errors have stopped nodes 5 times in 10 minutes, the event "
                                 + "loop has hung for 5 minutes, or a node's directory was deleted",
-                        "No",
+                        "Always",
                         "Restart the process. If a deleted directory was the only copy, take a backup first. If it "
                                 + "recurs, raise `-Xmx`, and report it with the log.");
             case MEMORY_FULL ->
                 row(
                         "The heap is full, or `maxmemory` is reached and no key can be evicted. Writes fail with "
                                 + "`OOM`.",
-                        "Not on a master",
+                        "The node is a master",
                         "Raise [`-Xmx`](../guides/edge/edge-deployment.md#java-runtime-and-heap) or `maxmemory`, or delete"
                                 + " keys.");
             case KEYS_EVICTED ->
                 row(
                         "A node of a site has evicted keys, which can include confirmed writes",
-                        "Yes",
+                        "Never",
                         "Raise `maxmemory`, or set `maxmemory-policy noeviction`. Then send `CONFIG RESETSTAT`.");
             case CONNECTION_LIMIT ->
                 row(
                         "`maxclients` is reached, or the HTTP port cannot accept a connection",
-                        "Yes",
+                        "Never",
                         "Find the client that leaks connections, or raise `maxclients` and the limit of open files.");
             case BLOCKED ->
                 row(
                         "A script, a pause or a stalled event loop delays commands",
-                        "Not after 5 s, or `busy-reply-threshold` for a script",
+                        "It lasts for 5 s, or a script exceeds `busy-reply-threshold`",
                         "Send `SCRIPT KILL`, `FUNCTION KILL` or `CLIENT UNPAUSE`. Check for swapping, a CPU limit or "
                                 + "a slow command.");
             case DISK_FULL ->
                 row(
                         "The disk has less than 5% and less than 1 GiB free",
-                        "Not on a master below 64 KiB",
+                        "A master has less than 64 KiB free",
                         "Free space. Old backups, `damaged-*` and `replaced-*` can be moved away.");
             case DISK_FAILING ->
                 row(
                         "A node or the outbox cannot write its files, or an fsync takes over 5 s. Writes can fail "
                                 + "with `MISCONF`.",
-                        "Not if it blocks a master or the outbox",
+                        "It blocks a master or the outbox",
                         "Check the disk's space, permissions and load, or replace it. After a failed RDB save, send "
                                 + "`BGSAVE`.");
             case BACKUP_FAILING ->
                 row(
                         "A scheduled backup has failed or is overdue",
-                        "Yes",
+                        "Never",
                         "Check that `--backup-directory` responds, is writable and has space, and that every shard "
                                 + "has a master.");
             case RESTORE_UNFINISHED ->
                 row(
                         "A restore is running or was interrupted",
-                        "Not on a master that has its marker key",
+                        "A master has the key `clusterjar:unfinished-restore`",
                         "Wait for the [restore](../guides/edge/edge-backup.md). If none is running, run the command that "
                                 + "the text names.");
             case ADDRESS_UNAVAILABLE ->
                 row(
                         "The `--bind` address or its port is unavailable, or a host name does not resolve to all its "
                                 + "machines",
-                        "Not without the `--bind` address",
+                        "The `--bind` address is unavailable",
                         "Correct the address, repair DHCP or DNS, or free the port. On Kubernetes, check that all "
                                 + "pods are scheduled.");
             case REPLICA_BEHIND ->
                 row(
                         "A replica has no link to its master, synchronises, or is over 4 s behind in a site",
-                        "Outside a site, only with synchronised data and `replica-serve-stale-data`",
+                        "A replica outside a site has never synchronised, or has `replica-serve-stale-data no`",
                         "If it lasts, check the network, the login, the replica's heap and disk, and that "
                                 + "`--server-version` and `--modules` match the master's.");
             case CREDENTIALS ->
                 row(
                         "A certificate expires soon, has expired or has unusable new files, or a peer rejects it or "
                                 + "the login",
-                        "Not with an expired server certificate and no plain port",
+                        "The server certificate has expired, and there is no plain port",
                         "[Renew the certificate](../guides/edge/edge-security.md#add-a-machine-or-renew). Give all "
                                 + "machines the same CA and password. Do not run `accept-data-loss`.");
             case CLOCK_WRONG ->
                 row(
                         "The clocks of two machines differ by over a minute, or a certificate is not valid yet",
-                        "Not with an invalid server certificate and no plain port",
+                        "The server certificate is not valid yet, and there is no plain port",
                         "Set the clocks, and run NTP.");
             case OUTBOX_UNDELIVERED ->
                 row(
                         "The central server is unreachable, has never answered or rejects events, or the outbox is "
                                 + "full",
-                        "Yes",
+                        "Never",
                         "Check the network and the `--outbox-*` flags. Queued events are kept. For a long outage, "
                                 + "raise the [limits](../guides/edge/edge-outbox.md).");
             case OUTBOX_DAMAGED ->
                 row(
                         "The outbox has set [damaged files](../guides/edge/edge-operations.md#damaged-files) aside, whose "
                                 + "events are not delivered",
-                        "Yes",
+                        "Never",
                         "Check the disk, and move the `damaged-*` directories away.");
             case MISCONFIGURED ->
                 row(
                         "Machines differ in `--modules`, `--confirm-replies` or `--outbox`, `--peers` "
                                 + "lacks this machine, or a [parameter](../guides/edge/edge-operations.md#administrative-commands) "
                                 + "is unsafe",
-                        "Yes",
+                        "Never",
                         "Correct the option that the text names. During a rolling change of it, continue with the "
                                 + "next machine.");
             case WRONG_DIRECTORY ->
                 row(
                         "A data directory is a copy, or belongs to another site or to a removed machine",
-                        "Yes",
+                        "Never",
                         "Check `--peers`. Stop the machine that does not belong, and empty its directory.");
             case RESIZING ->
                 row(
                         "A machine is being added or removed",
-                        "Yes",
+                        "Never",
                         "Keep all machines running and in sync. If a move fails repeatedly, remove the cause that the"
                                 + " text names.");
             case MACHINE_MISSING ->
                 row(
                         "A machine, a master or a required replica is unreachable. A new site needs all peers, and "
                                 + "two machines cannot fail over.",
-                        "Not while slots are unserved, or a single master lacks `min-replicas-to-write`",
+                        "Slots are unserved, or a single master lacks `min-replicas-to-write`",
                         "Start the machine, check its ports and `--replicas`, or [replace "
                                 + "it](../guides/edge/edge-deployment.md#replace-a-dead-machine).");
             case QUORUM_LOST ->
                 row(
                         "Too few copies of a shard answer to continue without losing confirmed writes",
-                        "Not while slots are unserved",
+                        "Slots are unserved",
                         "Start the missing machines. Only if they are lost, run "
                                 + "[`accept-data-loss`](../guides/edge/edge-cluster.md#what-can-be-lost).");
             case TOO_FEW_MACHINES ->
                 row(
                         "The site has too few machines for all copies of a shard",
-                        "Yes",
+                        "Never",
                         "Start a new machine, and run `add-machine`.");
             case PEER_FAILING ->
                 row(
                         "A node of the site answers, but rejects writes or the site's own requests",
-                        "Yes",
+                        "Never",
                         "Read the health and the log of that node's machine.");
             case WRITES_UNCONFIRMED ->
                 row(
                         "A shard has a master, but too few current copies to confirm a write",
-                        "Not with `--confirm-replies`",
+                        "`--confirm-replies` is set",
                         "Start the missing machines, or wait for a resync. Otherwise check the MTU, and that each disk"
                                 + " has space for a snapshot. Begin with the master's machine.");
             case UNKNOWN ->
