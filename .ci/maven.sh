@@ -57,7 +57,7 @@ newest() {
 }
 
 install_programs() {
-    local tools=(git shellcheck)
+    local tools=(curl git shellcheck)
     command -v mvn >/dev/null || tools+=(maven)
     .ci/install-programs "${tools[@]}"
     command -v npm >/dev/null || { echo "The console's checks need Node.js 20.19 or later, with npm." >&2; exit 1; }

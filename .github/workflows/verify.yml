@@ -16,12 +16,14 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: debian:12
-      # .ci/windows creates a network namespace.
-      options: --cap-add SYS_ADMIN --cap-add NET_ADMIN
+      # Tests create network and mount namespaces. Docker's AppArmor profile forbids mounts.
+      options: --cap-add SYS_ADMIN --cap-add NET_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 240
     steps:
       # Without git, the checkout is an archive that .ci/stranger cannot clone.
-      - run: apt-get update -qq && apt-get install -y -qq git ca-certificates
+      - run: apt-get update -qq && apt-get install -y -qq git ca-certificates bzip2
+      # Maven uses user.home, while the cache and the scripts use HOME.
+      - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-java@v5
@@ -40,13 +42,18 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: .ci/run --all
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: verify
+          path: "**/target/surefire-reports"
 
   quick:
     if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
-        os: [macos-15, windows-2025]
+        os: [macos-15, windows-2025, ubuntu-24.04-arm]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -56,7 +63,12 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B verify
+      - run: mvn -B -T2 verify
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: quick-${{ matrix.os }}
+          path: "**/target/surefire-reports"
 
   fuzz:
     if: github.event_name == 'schedule'
@@ -67,7 +79,9 @@ jobs:
         CLUSTERJAR_TEST_SERVERS: required
     timeout-minutes: 120
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq ca-certificates
+      - run: apt-get update -qq && apt-get install -y -qq ca-certificates bzip2
+      # Maven uses user.home, while the cache and the scripts use HOME.
+      - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with:
@@ -88,6 +102,11 @@ jobs:
           -Dclusterjar.test.seed=${{ github.run_id }}
           -Dclusterjar.test.fuzz.seed=${{ github.run_id }}
           -Dclusterjar.test.lua.seed=${{ github.run_id }}
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: fuzz
+          path: "**/target/surefire-reports"
 
   site:
     if: github.event_name == 'schedule'
@@ -107,3 +126,26 @@ jobs:
           echo "Site seeds $seeds" | tee -a "$GITHUB_STEP_SUMMARY"
           mvn -B test -pl embedded-core/edge -am '-Dtest=SiteSimulationTest#shouldBeSafe*' \
             -Dtest.jit= -Dtest.quiet=false -Dtest.timeout.seconds=10000 "-Dclusterjar.test.siteSeeds=$seeds"
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: site
+          path: "**/target/surefire-reports"
+
+  mutation:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B test -Ppit -pl embedded-core/engine -am -Dtest=QuorumTest
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: mutation
+          path: embedded-core/engine/target/pit-reports

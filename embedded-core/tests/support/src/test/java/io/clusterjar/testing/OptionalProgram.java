@@ -61,9 +61,9 @@ public enum OptionalProgram {
     /** Looks in the directory that {@code .ci/real-servers} fills. */
     static Optional<Path> installed(String name) {
         String directory = System.getenv("CLUSTERJAR_REAL_SERVERS");
-        Path root = directory == null
-                ? Path.of(System.getProperty("user.home"), ".cache", "clusterjar", "real-servers")
-                : Path.of(directory);
+        // The script uses HOME, which differs from user.home in a container job.
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        Path root = directory == null ? Path.of(home, ".cache", "clusterjar", "real-servers") : Path.of(directory);
         return Optional.of(root.resolve("bin").resolve(name)).filter(Files::isExecutable);
     }
 
