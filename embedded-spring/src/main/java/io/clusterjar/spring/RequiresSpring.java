@@ -5,8 +5,8 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,18 +14,22 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.test.context.BootstrapWith;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.ContextHierarchy;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * Checks a Jupiter test that has one of our annotations, but not Spring's extension. It fails if it has passed without
- * the cleanup or the faults that it asks for. A separate annotation for the same reason as {@link LocksContext}.
+ * Checks a Jupiter test that has one of our annotations, but not Spring's extension. It fails if it cannot have had
+ * the faults that it asks for. A separate annotation for the same reason as {@link LocksContext}.
  */
 @Target(ElementType.ANNOTATION_TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RequiresSpring.Check.class)
 @interface RequiresSpring {
-    /** Runs after the test, which can start Spring itself. */
+    /** Runs after the test, so that it hides no other failure. */
     final class Check implements AfterEachCallback {
         private final AtomicBoolean warned = new AtomicBoolean();
 
@@ -34,35 +38,38 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
             if (hasSpringExtension(context)) {
                 return;
             }
-            Set<CallbackRecorder.Callback> callbacks =
-                    CallbackRecorder.of(context.getRequiredTestInstances().getAllInstances());
-            boolean passed = context.getExecutionException().isEmpty();
-            if (callbacks.isEmpty()) {
-                String message = "The annotations of io.clusterjar.spring have no effect in "
-                        + context.getRequiredTestClass().getName()
-                        + ", because it is not a Spring test. Add @SpringBootTest, or use"
-                        + " @RedisCluster, @RedisStandalone, @RedisSentinel and @RedisChaos of clusterjar-junit5";
-                if (passed && hasChaos(context) && !inheritsChaosWithDeployment(context)) {
-                    throw new ExtensionConfigurationException(message);
+            Class<?> testClass = context.getRequiredTestClass();
+            if (configuresAContext(testClass)) { // It may have its own TestContextManager, which is out of reach.
+                if (hasChaos(context) || CleanupSettings.of(testClass).isExclusive()) {
+                    warnOnce(testClass.getName()
+                            + " does not use SpringExtension. It gets its cleanup and faults only if it"
+                            + " calls all before and after methods of its own TestContextManager");
                 }
-                if (!warned.getAndSet(true)) {
-                    System.getLogger("io.clusterjar.spring").log(Level.WARNING, message);
-                }
-            } else if (passed) {
-                if (!callbacks.contains(CallbackRecorder.Callback.BEFORE_METHOD)
-                        && CleanupSettings.of(context.getRequiredTestClass()).mode() != BetweenTests.KEEP) {
-                    throw missingCallback(context, "betweenTests", "beforeTestMethod");
-                }
-                if (!callbacks.contains(CallbackRecorder.Callback.BEFORE_EXECUTION) && hasChaos(context)) {
-                    throw missingCallback(context, "@EmbeddedRedisChaos", "beforeTestExecution and afterTestExecution");
-                }
+                return;
+            }
+            String message = "The annotations of io.clusterjar.spring have no effect in " + testClass.getName()
+                    + ", because it is not a Spring test. Add @SpringBootTest, or use"
+                    + " @RedisCluster, @RedisStandalone, @RedisSentinel and @RedisChaos of clusterjar-junit5";
+            if (context.getExecutionException().isEmpty()
+                    && hasChaos(context)
+                    && !inheritsChaosWithDeployment(context)) {
+                throw new ExtensionConfigurationException(message);
+            }
+            warnOnce(message);
+        }
+
+        private void warnOnce(String message) {
+            if (!warned.getAndSet(true)) {
+                System.getLogger("io.clusterjar.spring").log(Level.WARNING, message);
             }
         }
 
-        private static RuntimeException missingCallback(ExtensionContext context, String feature, String methods) {
-            return new ExtensionConfigurationException(feature + " had no effect in "
-                    + context.getRequiredTestClass().getName() + ". Call " + methods
-                    + " on its TestContextManager, or use SpringExtension");
+        private static boolean configuresAContext(Class<?> testClass) {
+            return TestAnnotations.find(testClass, ContextConfiguration.class) != null
+                    || TestAnnotations.find(testClass, ContextHierarchy.class) != null
+                    || TestAnnotations.find(testClass, BootstrapWith.class) != null
+                    || Arrays.stream(testClass.getDeclaredClasses())
+                            .anyMatch(nested -> MergedAnnotations.from(nested).isPresent(Configuration.class));
         }
 
         private static boolean hasChaos(ExtensionContext context) {

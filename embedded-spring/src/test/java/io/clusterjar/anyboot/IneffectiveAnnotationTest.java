@@ -7,7 +7,10 @@ import io.clusterjar.junit5.RedisStandalone;
 import io.clusterjar.spring.BetweenTests;
 import io.clusterjar.spring.EmbeddedRedisChaos;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -212,10 +215,22 @@ class IneffectiveAnnotationTest {
         assertFails(type, "move it to a test method");
     }
 
-    @Test
-    void shouldFailWhenAnOwnManagerOmitsTheCallback() {
-        assertFails(OwnManagerSkipsCleanup.class, "beforeTestMethod");
-        assertFails(OwnManagerSkipsChaos.class, "beforeTestExecution");
+    @ParameterizedTest
+    @ValueSource(classes = {OwnManagerSkipsCleanup.class, OwnManagerSkipsChaos.class, InheritsUnused.class})
+    void shouldWarnWhenTheCleanupOrTheFaultsMayBeMissing(Class<?> type) {
+        List<String> warnings = new ArrayList<>();
+        Logger logger = Logger.getLogger("io.clusterjar.spring");
+        Level level = logger.getLevel();
+        logger.setLevel(Level.WARNING);
+        logger.setFilter(entry -> !warnings.add(entry.getMessage()));
+        try {
+            assertThat(Cases.failures(type)).isEmpty();
+        } finally {
+            logger.setFilter(null);
+            logger.setLevel(level);
+        }
+
+        assertThat(warnings).singleElement().asString().contains(type.getName());
     }
 
     @ParameterizedTest
