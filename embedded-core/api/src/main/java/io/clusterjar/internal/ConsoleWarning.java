@@ -1,4 +1,4 @@
-package io.clusterjar.simulation;
+package io.clusterjar.internal;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** A warning about a passing test that reaches the console of the build, whatever the logging configuration. */
-final class ConsoleWarning {
+public final class ConsoleWarning {
     private static final String GRADLE_WORKER_PROPERTY = "org.gradle.test.worker";
 
     /** Never closed, because that would close the standard error of the process. */
@@ -15,7 +15,7 @@ final class ConsoleWarning {
 
     private ConsoleWarning() {}
 
-    static void print(String message) {
+    public static void print(String message) {
         String warning = "WARNING: clusterjar: " + message;
         System.err.println(warning);
         // Gradle keeps System.err for its report, and shows only what the process itself writes.
