@@ -17,7 +17,7 @@ final class LettuceConnection {
     /** A channel that is silent for longer is in a blocking command that {@link #BLOCKING} does not list. */
     private static final long PING_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A resent pop can outlast its command timeout, and take an element for nobody. Most have ended by this time. */
+    /** A resent pop can outlast its command timeout, and then lose an element. Most pops end within this time. */
     private static final long RESENT_POP_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final Pattern BLOCKING = Pattern.compile("XREAD.*|B[LRZ]M?POP.*|BLMOVE|WAIT.*");
