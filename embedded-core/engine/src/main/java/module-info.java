@@ -92,7 +92,17 @@ module io.clusterjar.engine {
             io.clusterjar.server;
     exports io.clusterjar.engine.site to
             io.clusterjar.edge;
+    exports io.clusterjar.engine.site.backup to
+            io.clusterjar.edge;
+    exports io.clusterjar.engine.site.election to
+            io.clusterjar.edge;
+    exports io.clusterjar.engine.site.events to
+            io.clusterjar.edge;
+    exports io.clusterjar.engine.site.request to
+            io.clusterjar.edge;
     exports io.clusterjar.engine.site.rules to
+            io.clusterjar.edge;
+    exports io.clusterjar.engine.site.slots to
             io.clusterjar.edge;
     exports io.clusterjar.engine.port.time to
             io.clusterjar.bloom,

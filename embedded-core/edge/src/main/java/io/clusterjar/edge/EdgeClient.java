@@ -11,7 +11,7 @@ import io.clusterjar.engine.client.EvalArgs;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.EventKeys;
+import io.clusterjar.engine.site.events.EventKeys;
 import io.clusterjar.engine.util.Bytes;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.clusterjar.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.engine.site.TransferRequest;
+import io.clusterjar.engine.site.backup.TransferRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

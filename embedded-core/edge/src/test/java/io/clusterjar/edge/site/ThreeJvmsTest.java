@@ -169,7 +169,8 @@ class ThreeJvmsTest {
 
     private static boolean canConfirm(String jar) throws IOException {
         try (JarFile classes = new JarFile(jar)) {
-            return classes.getEntry("io/clusterjar/engine/site/Confirmations.class") != null;
+            return classes.getEntry("io/clusterjar/engine/site/confirmation/Confirmations.class") != null
+                    || classes.getEntry("io/clusterjar/engine/site/Confirmations.class") != null; // earlier builds
         }
     }
 

@@ -7,7 +7,7 @@ import io.clusterjar.engine.persistence.aof.AofInventory;
 import io.clusterjar.engine.persistence.aof.CorruptAofException;
 import io.clusterjar.engine.persistence.offheap.Checkpoints;
 import io.clusterjar.engine.port.disk.Disk;
-import io.clusterjar.engine.site.PromiseFile;
+import io.clusterjar.engine.site.election.PromiseFile;
 import io.clusterjar.engine.site.rules.Ballot;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.NodeLog;

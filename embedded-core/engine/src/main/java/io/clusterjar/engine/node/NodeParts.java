@@ -36,11 +36,11 @@ import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationCommands;
 import io.clusterjar.engine.scripting.ScriptingService;
 import io.clusterjar.engine.site.AdminGuard;
-import io.clusterjar.engine.site.Admission;
 import io.clusterjar.engine.site.MachineGuard;
 import io.clusterjar.engine.site.MachineRequests;
 import io.clusterjar.engine.site.SiteGuard;
-import io.clusterjar.engine.site.Transfers;
+import io.clusterjar.engine.site.backup.Transfers;
+import io.clusterjar.engine.site.election.Admission;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

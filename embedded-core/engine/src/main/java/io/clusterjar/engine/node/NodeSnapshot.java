@@ -3,8 +3,8 @@ package io.clusterjar.engine.node;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
-import io.clusterjar.engine.site.BackupWriter;
-import io.clusterjar.engine.site.ReservedKeys;
+import io.clusterjar.engine.site.backup.BackupWriter;
+import io.clusterjar.engine.site.backup.ReservedKeys;
 
 /**
  * A point-in-time RDB that a node writes to a caller's sink while it serves clients. The RDB has no replication ID, so a

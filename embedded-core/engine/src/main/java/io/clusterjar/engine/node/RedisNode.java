@@ -13,7 +13,7 @@ import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.recording.NodeRecorder;
-import io.clusterjar.engine.site.Admission;
+import io.clusterjar.engine.site.election.Admission;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.Pauses;
 import io.clusterjar.engine.replication.ReplicationGuard;
-import io.clusterjar.engine.site.RestoreNote;
+import io.clusterjar.engine.site.backup.RestoreNote;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

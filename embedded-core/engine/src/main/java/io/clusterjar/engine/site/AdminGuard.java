@@ -12,6 +12,7 @@ import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.replication.Replication;
+import io.clusterjar.engine.site.request.RequestRight;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

@@ -7,6 +7,7 @@ import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.SafeText;
 import java.util.ArrayList;

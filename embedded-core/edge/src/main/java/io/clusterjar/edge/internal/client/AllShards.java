@@ -2,10 +2,10 @@ package io.clusterjar.edge.internal.client;
 
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.SiteRequest;
-import io.clusterjar.engine.site.SlotRecord;
-import io.clusterjar.engine.site.SlotStatus;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.CopyStatus;
+import io.clusterjar.engine.site.slots.SlotRecord;
+import io.clusterjar.engine.site.slots.SlotStatus;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.SlotSpan;
 import io.clusterjar.engine.slot.Slots;

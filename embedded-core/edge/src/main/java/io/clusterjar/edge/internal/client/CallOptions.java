@@ -2,7 +2,7 @@ package io.clusterjar.edge.internal.client;
 
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.port.time.Durations;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.clusterjar.edge.internal.client;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.Transport;
 import io.clusterjar.internal.launch.InProcessConnections;

@@ -3,7 +3,7 @@ package io.clusterjar.edge.internal.client;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.EventKeys;
+import io.clusterjar.engine.site.events.EventKeys;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.Route;

@@ -1,7 +1,7 @@
 package io.clusterjar.edge.internal.client;
 
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
-import io.clusterjar.engine.site.SlotRecord;
-import io.clusterjar.engine.site.SlotWeight;
+import io.clusterjar.engine.site.slots.SlotRecord;
+import io.clusterjar.engine.site.slots.SlotWeight;
 import io.clusterjar.engine.slot.SlotSet;
 import java.io.IOException;
 import java.util.List;

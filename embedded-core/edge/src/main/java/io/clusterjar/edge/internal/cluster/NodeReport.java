@@ -1,14 +1,14 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.SlotMove;
-import io.clusterjar.engine.site.SlotRecord;
-import io.clusterjar.engine.site.SlotStatus;
 import io.clusterjar.engine.site.StatusFlag;
 import io.clusterjar.engine.site.rules.Ballot;
 import io.clusterjar.engine.site.rules.CopyPosition;
 import io.clusterjar.engine.site.rules.CopyStatus;
 import io.clusterjar.engine.site.rules.Term;
+import io.clusterjar.engine.site.slots.SlotMove;
+import io.clusterjar.engine.site.slots.SlotRecord;
+import io.clusterjar.engine.site.slots.SlotStatus;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterjar.edge.internal.cluster;
 
-import io.clusterjar.engine.site.SlotRequest;
+import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.SlotRecord;
 import io.clusterjar.engine.site.rules.Term;
+import io.clusterjar.engine.site.slots.SlotRecord;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.SiteRequest;
-import io.clusterjar.engine.site.SlotStatus;
 import io.clusterjar.engine.site.StatusFlag;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.CopyStatus;
+import io.clusterjar.engine.site.slots.SlotStatus;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.clusterjar.edge.internal.cluster;
 
-import io.clusterjar.engine.site.SlotMove;
-import io.clusterjar.engine.site.SlotRecord;
-import io.clusterjar.engine.site.SlotRequest;
-import io.clusterjar.engine.site.SlotWeight;
 import io.clusterjar.engine.site.rules.Ballot;
 import io.clusterjar.engine.site.rules.CopyStatus;
 import io.clusterjar.engine.site.rules.Term;
+import io.clusterjar.engine.site.slots.SlotMove;
+import io.clusterjar.engine.site.slots.SlotRecord;
+import io.clusterjar.engine.site.slots.SlotRequest;
+import io.clusterjar.engine.site.slots.SlotWeight;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;

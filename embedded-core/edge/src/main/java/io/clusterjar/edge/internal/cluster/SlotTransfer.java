@@ -1,9 +1,9 @@
 package io.clusterjar.edge.internal.cluster;
 
-import io.clusterjar.engine.site.SlotMove;
-import io.clusterjar.engine.site.SlotMove.Stage;
-import io.clusterjar.engine.site.SlotRecord;
-import io.clusterjar.engine.site.SlotRequest;
+import io.clusterjar.engine.site.slots.SlotMove;
+import io.clusterjar.engine.site.slots.SlotMove.Stage;
+import io.clusterjar.engine.site.slots.SlotRecord;
+import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.internal.client.SocketConnection.ErrorReplyException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.clusterjar.edge.internal.cluster;
 
-import io.clusterjar.engine.site.SiteRequest;
-import io.clusterjar.engine.site.SlotRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
+import io.clusterjar.engine.site.slots.SlotRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
-import io.clusterjar.engine.site.Admission;
-import io.clusterjar.engine.site.Presence;
-import io.clusterjar.engine.site.Presence.State;
+import io.clusterjar.engine.site.election.Admission;
+import io.clusterjar.engine.site.election.Presence;
+import io.clusterjar.engine.site.election.Presence.State;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.ManagedNode;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.Presence;
-import io.clusterjar.engine.site.Presence.State;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.election.Presence;
+import io.clusterjar.engine.site.election.Presence.State;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.process.ClusterNodesEntry;

@@ -2,8 +2,8 @@ package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.engine.node.NodeVitals;
 import io.clusterjar.engine.node.WriteObstacles;
-import io.clusterjar.engine.site.ReservedKeys;
-import io.clusterjar.engine.site.RestoreNote;
+import io.clusterjar.engine.site.backup.ReservedKeys;
+import io.clusterjar.engine.site.backup.RestoreNote;
 import io.clusterjar.internal.deployment.OperationalState;
 import java.util.ArrayList;
 import java.util.List;

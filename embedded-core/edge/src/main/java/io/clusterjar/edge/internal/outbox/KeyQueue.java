@@ -2,8 +2,8 @@ package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.edge.internal.outbox.CentralStream.RejectedException;
 import io.clusterjar.engine.client.RequestArgs;
-import io.clusterjar.engine.site.EventBacklog;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.events.EventBacklog;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.Server;

@@ -6,7 +6,7 @@ import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import io.clusterjar.edge.internal.options.EdgeHandles;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.site.MachineRequests;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.SafeText;
 import io.clusterjar.internal.client.Reply;

@@ -1,8 +1,8 @@
 package io.clusterjar.edge.internal.transfer;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.SiteRequest;
-import io.clusterjar.engine.site.TransferRequest;
+import io.clusterjar.engine.site.backup.TransferRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.clusterjar.edge.internal.transfer;
 
 import io.clusterjar.ClusterjarException;
-import io.clusterjar.engine.site.NodeDescription;
-import io.clusterjar.engine.site.ReservedKeys;
-import io.clusterjar.engine.site.TransferRequest;
+import io.clusterjar.engine.site.backup.NodeDescription;
+import io.clusterjar.engine.site.backup.ReservedKeys;
+import io.clusterjar.engine.site.backup.TransferRequest;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 

@@ -3,7 +3,7 @@ package io.clusterjar.edge.internal.transfer;
 import io.clusterjar.engine.port.disk.Volume;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.TransferRequest;
+import io.clusterjar.engine.site.backup.TransferRequest;
 import io.clusterjar.engine.site.rules.Ballot;
 import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.slot.Slots;

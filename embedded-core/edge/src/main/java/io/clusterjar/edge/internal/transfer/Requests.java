@@ -1,9 +1,9 @@
 package io.clusterjar.edge.internal.transfer;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.SiteRequest;
-import io.clusterjar.engine.site.SlotRequest;
-import io.clusterjar.engine.site.TransferRequest;
+import io.clusterjar.engine.site.backup.TransferRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
+import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.SafeText;
 import io.clusterjar.internal.client.Reply;

@@ -1,7 +1,7 @@
 package io.clusterjar.edge.internal.transfer;
 
-import io.clusterjar.engine.site.RestoreNote;
-import io.clusterjar.engine.site.TransferRequest;
+import io.clusterjar.engine.site.backup.RestoreNote;
+import io.clusterjar.engine.site.backup.TransferRequest;
 import io.clusterjar.runtime.os.ConfigFiles;
 import io.clusterjar.runtime.os.FileUnlinker;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.clusterjar.edge.internal.transfer;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.TransferRequest;
+import io.clusterjar.engine.site.backup.TransferRequest;
 import java.nio.ByteBuffer;
 
 /** Downloads the snapshot of one master, a chunk at a time. Used by one thread. */

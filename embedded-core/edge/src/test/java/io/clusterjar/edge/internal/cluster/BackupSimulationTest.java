@@ -8,7 +8,7 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.CrashMode;
 import io.clusterjar.CutMode;
 import io.clusterjar.Plane;
-import io.clusterjar.engine.site.TransferRequest;
+import io.clusterjar.engine.site.backup.TransferRequest;
 import io.clusterjar.engine.util.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

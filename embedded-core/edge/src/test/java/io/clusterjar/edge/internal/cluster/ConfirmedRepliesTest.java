@@ -12,7 +12,7 @@ import io.clusterjar.edge.CapturedLog;
 import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.engine.client.RequestArgs;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.deployment.Server;
 import java.time.Duration;
 import java.util.ArrayList;

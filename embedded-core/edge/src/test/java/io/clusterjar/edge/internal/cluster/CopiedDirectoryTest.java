@@ -8,7 +8,7 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.disk.Disk;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.OperationalState;

@@ -11,7 +11,7 @@ import io.clusterjar.LoadCause;
 import io.clusterjar.Plane;
 import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.CopyPosition;
 import java.io.IOException;
 import java.time.Duration;

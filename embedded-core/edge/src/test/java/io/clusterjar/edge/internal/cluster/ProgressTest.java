@@ -7,7 +7,7 @@ import io.clusterjar.CrashMode;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.CapturedLog;
 import io.clusterjar.engine.config.SimulatedDisk;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.util.HashSet;
 import java.util.List;

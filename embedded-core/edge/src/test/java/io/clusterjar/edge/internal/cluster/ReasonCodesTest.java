@@ -3,7 +3,7 @@ package io.clusterjar.edge.internal.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.CrashMode;
-import io.clusterjar.engine.site.SlotRequest;
+import io.clusterjar.engine.site.slots.SlotRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

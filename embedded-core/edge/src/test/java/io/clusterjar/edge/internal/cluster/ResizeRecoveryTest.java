@@ -9,7 +9,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.Fault;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.engine.site.SlotRequest;
+import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.simulation.plan.FaultSpec;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.access.Handles;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.CopyPosition;
 import io.clusterjar.engine.site.rules.CopyStatus;
 import io.clusterjar.internal.client.Reply;

@@ -15,7 +15,7 @@ import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.edge.internal.monitor.StopAdvice;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.SiteRequest;
+import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.OperationalState;
 import io.clusterjar.internal.deployment.Server;

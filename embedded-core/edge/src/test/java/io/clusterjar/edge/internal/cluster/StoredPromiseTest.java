@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
 import io.clusterjar.access.Handles;
-import io.clusterjar.engine.site.PromiseFile;
+import io.clusterjar.engine.site.election.PromiseFile;
 import io.clusterjar.engine.site.rules.Ballot;
 import io.clusterjar.engine.site.rules.CopyStatus;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.clusterjar.engine.persistence.rdb.RdbReader;
 import io.clusterjar.engine.persistence.rdb.RdbVisitor;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.ReservedKeys;
+import io.clusterjar.engine.site.backup.ReservedKeys;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.store.Value;

@@ -10,7 +10,7 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.node.WriteObstacles;
-import io.clusterjar.engine.site.RestoreNote;
+import io.clusterjar.engine.site.backup.RestoreNote;
 import io.clusterjar.internal.deployment.OperationalState;
 import java.time.Duration;
 import java.util.List;

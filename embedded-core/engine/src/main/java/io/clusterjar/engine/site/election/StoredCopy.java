@@ -1,0 +1,80 @@
+package io.clusterjar.engine.site.election;
+
+import io.clusterjar.engine.persistence.aof.AofStamp;
+import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.replication.Replication;
+import io.clusterjar.engine.site.rules.Ballot;
+import io.clusterjar.engine.site.rules.Copy;
+import io.clusterjar.engine.site.rules.CopyPosition;
+import io.clusterjar.engine.site.rules.Term;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Stores a {@link Copy}. The AOF has the position with each batch of writes. The promise is in the {@link PromiseFile},
+ * because a replica also makes one while it has no writable AOF. Confined to the node's thread.
+ */
+public final class StoredCopy implements Copy.Storage, AofStamp.Source {
+    private final Copy copy = new Copy(this);
+    private final Disk disk;
+    private final AppendOnlyFile aof;
+    private final Replication replication;
+    /** True while this node is a master whose term has begun. */
+    private final BooleanSupplier leading;
+
+    private boolean loaded;
+
+    public StoredCopy(Disk disk, AppendOnlyFile aof, Replication replication, BooleanSupplier leading) {
+        this.leading = leading;
+        this.disk = disk;
+        this.aof = aof;
+        this.replication = replication;
+        aof.setStamps(this);
+    }
+
+    public Copy copy() {
+        return copy;
+    }
+
+    /**
+     * Reads the stored state, once the AOF is loaded. Returns false if the promise is unreadable, which has the effect
+     * of an outdated disk.
+     */
+    public boolean load() {
+        AofStamp stamp = aof.loadedStamp();
+        Ballot promise = PromiseFile.read(disk);
+        copy.load(
+                stamp.term().isEmpty() ? null : new CopyPosition(Term.parse(stamp.term()), stamp.offset()),
+                promise == null ? Ballot.NONE : promise);
+        loaded = true;
+        return promise != null;
+    }
+
+    @Override
+    public void storePromise(Ballot ballot) {
+        PromiseFile.write(disk, ballot);
+    }
+
+    @Override
+    public boolean sync() {
+        return aof.syncStamp();
+    }
+
+    @Override
+    public AofStamp stamp() {
+        if (!loaded) { // the node can stop, or rewrite its AOF, while it waits for its admission
+            return aof.loadedStamp();
+        }
+        CopyPosition position = copy.position();
+        return position == null ? AofStamp.NONE : new AofStamp(position.term().toString(), position.offset());
+    }
+
+    /** A write outside the history, such as that of {@code PFCOUNT} on a replica without a link, does not count. */
+    @Override
+    public long onWrite() {
+        if (leading.getAsBoolean()) {
+            return copy.onWrite(replication.offset());
+        }
+        return copy.onWrite(replication.isMasterLinkUp() ? replication.receivedOffset() : 0);
+    }
+}
