@@ -13,8 +13,8 @@ import io.clusterjar.engine.profile.RdbDialect;
  *   <li>Extend {@link Value}, which requires what depends on private state: {@link Value#copy()}, the encoding name and
  *       the constant-time sizes.
  *   <li>Implement this interface and add the implementation to {@link #of}.
- *   <li>Decode the new {@link RdbType} in {@code RdbValueReader}. {@code TypeOpsTest} checks the round trip.
- *   <li>Give it an {@code RdbLayout}, so that backups can skip and divide it.
+ *   <li>Give the new {@link RdbType} an {@code RdbLayout}, and handle that in the three readers that then fail to
+ *       compile. {@code TypeOpsTest} checks the round trip.
  * </ol>
  */
 public interface TypeOps<V extends Value> {

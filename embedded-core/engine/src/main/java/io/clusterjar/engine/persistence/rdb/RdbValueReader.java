@@ -57,31 +57,24 @@ public final class RdbValueReader {
         if (!hasType(in.dialect(), type)) {
             throw in.corrupt(unknown(type));
         }
-        return switch (type) {
-            case RdbType.STRING -> string(in.string());
-            case RdbType.LIST -> list();
-            case RdbType.LIST_ZIPLIST -> list(List.of(pack(type)));
-            case RdbType.LIST_QUICKLIST, RdbType.LIST_QUICKLIST_2 -> list(nodes(type));
-            case RdbType.SET -> set();
-            case RdbType.SET_INTSET -> intset();
-            case RdbType.SET_LISTPACK -> set(pack(type));
-            case RdbType.ZSET, RdbType.ZSET_2 -> sortedSet(type);
-            case RdbType.ZSET_LISTPACK, RdbType.ZSET_ZIPLIST -> sortedSet(pack(type));
-            case RdbType.HASH -> hash();
-            case RdbType.HASH_LISTPACK, RdbType.HASH_ZIPLIST, RdbType.HASH_ZIPMAP -> hash(pack(type));
-            case RdbType.STREAM_LISTPACKS, RdbType.STREAM_LISTPACKS_2, RdbType.STREAM_LISTPACKS_3 ->
-                RdbStreamReader.read(in, type);
-            case RdbType.STREAM_LISTPACKS_4, RdbType.STREAM_LISTPACKS_5 -> RdbStreamReader.read(in, type);
-            case RdbType.HASH_METADATA_PRE_GA,
-                    RdbType.HASH_METADATA,
-                    RdbType.HASH_LISTPACK_EX_PRE_GA,
-                    RdbType.HASH_LISTPACK_EX -> hashWithTtls(type);
-            case RdbType.ARRAY -> RdbArrayReader.read(in);
-            case RdbType.MODULE_2 -> RdbModuleData.readValue(in);
-            case RdbType.MODULE_PRE_GA ->
-                throw in.corrupt("modules are not supported: value of type " + type + " ("
-                        + ModuleType.nameOf(in.length()) + ")");
-            default -> throw in.corrupt(unknown(type));
+        if (type == RdbType.MODULE_PRE_GA) {
+            throw in.corrupt(
+                    "modules are not supported: value of type " + type + " (" + ModuleType.nameOf(in.length()) + ")");
+        }
+        return switch (RdbLayout.of(in, type)) {
+            case STRING -> string(in.string());
+            case LIST -> type == RdbType.LIST ? list() : list(nodes(type));
+            case PACKED_LIST -> list(List.of(pack(type)));
+            case SET -> set();
+            case PACKED_SET -> type == RdbType.SET_INTSET ? intset() : set(pack(type));
+            case SORTED_SET -> sortedSet(type);
+            case PACKED_SORTED_SET -> sortedSet(pack(type));
+            case HASH -> hash();
+            case PACKED_HASH -> hash(pack(type));
+            case HASH_WITH_TTLS, PACKED_HASH_WITH_TTLS -> hashWithTtls(type);
+            case STREAM -> RdbStreamReader.read(in, type);
+            case ARRAY -> RdbArrayReader.read(in);
+            case MODULE -> RdbModuleData.readValue(in);
         };
     }
 

@@ -36,7 +36,7 @@ final class RdbValueScanner {
     static Extent scan(RdbInput in, int type) {
         RdbValueScanner scanner = new RdbValueScanner(in, type);
         long offset = in.offset();
-        scanner.body();
+        scanner.bodyReader().run();
         long tailOffset = in.offset();
         if (RdbLayout.of(in, type) == RdbLayout.STREAM) {
             scanner.element(scanner::streamTail);
@@ -45,31 +45,38 @@ final class RdbValueScanner {
         return new Extent(offset, tailOffset, in.offset(), sizeBytes, scanner.wholeBytes);
     }
 
-    private void body() {
-        switch (RdbLayout.of(in, type)) {
-            case STRING -> string();
-            case PACKED -> {
-                in.skip(type == RdbType.HASH_LISTPACK_EX ? Long.BYTES : 0);
-                element(this::string);
-            }
-            case LIST, SET -> elements(in.count(), this::listElement);
-            case SORTED_SET -> elements(in.count(), this::scoredMember);
-            case HASH, STREAM -> elements(in.count(), this::pair);
-            case HASH_WITH_TTLS -> {
-                in.skip(type == RdbType.HASH_METADATA ? Long.BYTES : 0);
-                elements(in.count(), this::fieldWithTtl);
-            }
-            case ARRAY -> {
-                int count = in.count();
-                lengths(in.length() == 0 ? 0 : 1);
-                elements(count, this::arrayElement);
-            }
-            case MODULE ->
-                element(() -> {
-                    RdbModuleData.valueType(in, in.length());
-                    RdbModuleData.skipFields(in, this::string);
-                });
-        }
+    private Runnable bodyReader() {
+        return switch (RdbLayout.of(in, type)) {
+            case STRING -> this::string;
+            case PACKED_LIST, PACKED_SET, PACKED_SORTED_SET, PACKED_HASH, PACKED_HASH_WITH_TTLS -> this::packed;
+            case LIST, SET -> () -> elements(in.count(), this::listElement);
+            case SORTED_SET -> () -> elements(in.count(), this::scoredMember);
+            case HASH, STREAM -> () -> elements(in.count(), this::pair);
+            case HASH_WITH_TTLS -> this::hashWithTtls;
+            case ARRAY -> this::array;
+            case MODULE -> () -> element(this::moduleValue);
+        };
+    }
+
+    private void packed() {
+        in.skip(type == RdbType.HASH_LISTPACK_EX ? Long.BYTES : 0);
+        element(this::string);
+    }
+
+    private void hashWithTtls() {
+        in.skip(type == RdbType.HASH_METADATA ? Long.BYTES : 0);
+        elements(in.count(), this::fieldWithTtl);
+    }
+
+    private void array() {
+        int count = in.count();
+        lengths(in.length() == 0 ? 0 : 1);
+        elements(count, this::arrayElement);
+    }
+
+    private void moduleValue() {
+        RdbModuleData.valueType(in, in.length());
+        RdbModuleData.skipFields(in, this::string);
     }
 
     private void elements(int count, Runnable reader) {

@@ -72,21 +72,26 @@ public final class ValueCommands implements AutoCloseable {
     }
 
     private void plan() {
-        RdbInput in = open(value.extent().offset());
-        switch (value.layout()) {
-            case STRING -> planString(new RdbStringReader(in));
-            case PACKED, MODULE -> add("RESTORE", 0, rest(in, 0));
-            case LIST -> repeat(in.count(), () -> readListNode(in));
-            case SET -> repeat(in.count(), () -> addElement("SADD", in.string()));
-            case SORTED_SET -> repeat(in.count(), () -> readScoredMember(in));
-            case HASH -> repeat(in.count(), () -> addElement("HSET", in.string(), in.string()));
-            case HASH_WITH_TTLS -> {
-                planFields(in, false);
-                planFields(open(value.extent().offset()), true);
-            }
-            case STREAM -> planStream(in, open(value.extent().tailOffset()));
-            case ARRAY -> planArray(in);
-        }
+        planner(open(value.extent().offset())).run();
+    }
+
+    private Runnable planner(RdbInput in) {
+        return switch (value.layout()) {
+            case STRING -> () -> planString(new RdbStringReader(in));
+            case PACKED_LIST, PACKED_SET, PACKED_SORTED_SET, PACKED_HASH, PACKED_HASH_WITH_TTLS, MODULE ->
+                () -> add("RESTORE", 0, rest(in, 0));
+            case LIST -> () -> repeat(in.count(), () -> readListNode(in));
+            case SET -> () -> repeat(in.count(), () -> addElement("SADD", in.string()));
+            case SORTED_SET -> () -> repeat(in.count(), () -> readScoredMember(in));
+            case HASH -> () -> repeat(in.count(), () -> addElement("HSET", in.string(), in.string()));
+            case HASH_WITH_TTLS ->
+                () -> {
+                    planFields(in, false);
+                    planFields(open(value.extent().offset()), true);
+                };
+            case STREAM -> () -> planStream(in, open(value.extent().tailOffset()));
+            case ARRAY -> () -> planArray(in);
+        };
     }
 
     /** Omits the zeros of a sparse bitmap. */
