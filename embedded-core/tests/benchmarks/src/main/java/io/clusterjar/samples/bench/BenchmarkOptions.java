@@ -31,7 +31,7 @@ record BenchmarkOptions(
             Usage: java -cp clusterjar-samples.jar io.clusterjar.samples.bench.Benchmarks [OPTION]... [SECTION]...
 
             Sections (default: all): cold, warm, clock, reshard, sweep, cpu, eval, script, memory, throughput, data,
-            jvm, virtual, gossip, application, chronicle, edge, site, quorum, search, indexing, vectorset
+            jvm, virtual, gossip, application, chronicle, edge, site, quorum, tls, search, indexing, vectorset
 
               --baseline JARS       In the sections up to memory, also measure another clusterjar version, given as a
                                     class path of its own jars
@@ -39,7 +39,8 @@ record BenchmarkOptions(
               --write FILE          Replace the text between the markers in FILE with the output
               --quick               Use small workloads, to check the setup
 
-            redis-server-8.8, valkey-server-9.1, redis-cli, redis-benchmark, nutcracker and etcd are taken from the PATH.
+            redis-server-8.8, valkey-server-9.1, redis-cli, redis-benchmark, nutcracker and etcd must be on the PATH.
+            A section that fails is repeated once. If it fails again, the run continues and exits with status 1.
             """;
 
     /** A part of the output. */
@@ -63,6 +64,7 @@ record BenchmarkOptions(
         EDGE,
         SITE,
         QUORUM,
+        TLS,
         SEARCH,
         INDEXING,
         VECTORSET;

@@ -1,12 +1,20 @@
 package io.clusterjar.samples.bench;
 
+import io.clusterjar.samples.bench.BenchmarkOptions.Section;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,8 +25,18 @@ public final class Benchmarks {
     private static final String BEGIN = "<!-- BEGIN Benchmarks -->";
     private static final String END = "<!-- END Benchmarks -->";
     private static final int USAGE_STATUS = 2;
+    private static final int FAILURE_STATUS = 1;
+    private static final long SECTION_TIMEOUT_MINUTES = 20;
 
-    private Benchmarks() {}
+    private final BenchmarkOptions options;
+    private final Report conditions = new Report(System.out);
+    private final List<Report> sections = new ArrayList<>();
+    private boolean failed;
+    private volatile boolean exiting;
+
+    private Benchmarks(BenchmarkOptions options) {
+        this.options = options;
+    }
 
     /** Runs the selected sections. {@code --help} lists the options. */
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -37,55 +55,123 @@ public final class Benchmarks {
             System.exit(USAGE_STATUS);
             return;
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(Benchmarks::stopChildren));
-        String markdown = run(options, System.out, System.err);
-        if (options.page() != null) {
-            checkPage(options.page());
-            String text = Files.readString(options.page());
-            String before = text.substring(0, text.indexOf(BEGIN) + BEGIN.length());
-            Files.writeString(options.page(), before + "\n\n" + markdown + text.substring(text.indexOf(END)));
+        Benchmarks benchmarks = new Benchmarks(options);
+        benchmarks.run();
+        if (benchmarks.failed) {
+            System.exit(FAILURE_STATUS);
         }
     }
 
-    private static String run(BenchmarkOptions options, PrintStream out, PrintStream progress)
-            throws IOException, InterruptedException {
-        Report report = new Report(out);
-        describeMachine(report, options);
+    private void run() throws IOException, InterruptedException {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            exiting = true;
+            stopChildren();
+        }));
+        describeMachine(conditions, options);
+        for (Section section : options.sections()) {
+            long startNs = System.nanoTime();
+            sections.add(measure(section));
+            writePage();
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
+            System.err.println("Section " + section.id() + " took " + seconds + " s");
+        }
+        Summary.write(new Report(System.out), sections);
+    }
+
+    /** Makes at most two attempts. The figures of a failed attempt are discarded. */
+    private Report measure(Section section) throws InterruptedException {
+        Report first = new Report(System.out);
+        if (attempt(section, first)) {
+            return first;
+        }
+        Report second = new Report(System.out);
+        if (attempt(section, second)) {
+            second.paragraph("These figures are from a second attempt, because the first one failed.");
+            return second;
+        }
+        failed = true;
+        Report failure = new Report(System.out);
+        failure.heading(second.title().isEmpty() ? section.id() : second.title());
+        failure.omission("The section `" + section.id() + "` failed twice, so it has no figures.");
+        return failure;
+    }
+
+    /** Returns true if the section succeeded. Killing the children of a section that hangs makes it fail. */
+    private boolean attempt(Section section, Report report) throws InterruptedException {
+        Timer watchdog = new Timer(true);
+        watchdog.schedule(
+                new TimerTask() {
+                    @Override
+                    public void run() {
+                        System.err.println("Timed out after " + SECTION_TIMEOUT_MINUTES + " minutes");
+                        stopChildren();
+                    }
+                },
+                TimeUnit.MINUTES.toMillis(SECTION_TIMEOUT_MINUTES));
         try (ChildJvms jvms = new ChildJvms(options)) {
-            for (BenchmarkOptions.Section section : options.sections()) {
-                long startNs = System.nanoTime();
-                switch (section) {
-                    case COLD -> new ColdSection(jvms, options.sizes()).write(report);
-                    case WARM -> new WaitSections(jvms, options.sizes()).writeWarm(report);
-                    case CLOCK -> new WaitSections(jvms, options.sizes()).writeClock(report);
-                    case RESHARD -> new WaitSections(jvms, options.sizes()).writeResharding(report);
-                    case SWEEP -> new WaitSections(jvms, options.sizes()).writeSweep(report);
-                    case CPU -> new CpuSection(jvms, options.sizes()).writeCommands(report);
-                    case EVAL -> new CpuSection(jvms, options.sizes()).writeEval(report);
-                    case SCRIPT -> new LongScriptSection(jvms, options.sizes()).write(report);
-                    case MEMORY -> new MemorySection(jvms, options.sizes()).write(report);
-                    case THROUGHPUT -> new ThroughputSection(options.sizes()).write(report);
-                    case DATA -> new DataSection(options.sizes()).write(report);
-                    case JVM -> new ScenarioSections(jvms, options.sizes()).writeInProcess(report);
-                    case VIRTUAL -> new ScenarioSections(jvms, options.sizes()).writeVirtualTime(report);
-                    case GOSSIP -> new GossipSection(jvms, options.sizes()).write(report);
-                    case APPLICATION -> new ScenarioSections(jvms, options.sizes()).writeApplications(report);
-                    case CHRONICLE -> new ScenarioSections(jvms, options.sizes()).writeChronicle(report);
-                    case EDGE -> new EdgeSection(jvms, options.sizes()).write(report);
-                    case SITE -> new SiteSection(jvms, options.sizes()).write(report);
-                    case QUORUM -> new QuorumSection(jvms, options.sizes()).write(report);
-                    case SEARCH -> new ScenarioSections(jvms, options.sizes()).writeSearch(report);
-                    case INDEXING -> new IndexingSection(jvms, options.sizes()).write(report);
-                    case VECTORSET -> new VectorSetSection(options.sizes()).write(report);
-                }
-                long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
-                progress.println("Section " + section.id() + " took " + seconds + " s");
+            write(section, jvms, report);
+            return true;
+        } catch (IOException | RuntimeException | AssertionError | LinkageError e) {
+            if (exiting) {
+                throw new IllegalStateException("A signal stopped the run", e);
             }
+            System.err.println("Section " + section.id() + " failed:");
+            e.printStackTrace();
+            return false;
+        } finally {
+            watchdog.cancel();
+            stopChildren();
         }
-        return report.markdown();
     }
 
-    /** Stops the servers of a run that was interrupted by a signal. */
+    private void write(Section section, ChildJvms jvms, Report report) throws IOException, InterruptedException {
+        switch (section) {
+            case COLD -> new ColdSection(jvms, options.sizes()).write(report);
+            case WARM -> new WaitSections(jvms, options.sizes()).writeWarm(report);
+            case CLOCK -> new WaitSections(jvms, options.sizes()).writeClock(report);
+            case RESHARD -> new WaitSections(jvms, options.sizes()).writeResharding(report);
+            case SWEEP -> new WaitSections(jvms, options.sizes()).writeSweep(report);
+            case CPU -> new CpuSection(jvms, options.sizes()).writeCommands(report);
+            case EVAL -> new CpuSection(jvms, options.sizes()).writeEval(report);
+            case SCRIPT -> new LongScriptSection(jvms, options.sizes()).write(report);
+            case MEMORY -> new MemorySection(jvms, options.sizes()).write(report);
+            case THROUGHPUT -> new ThroughputSection(options.sizes()).write(report);
+            case DATA -> new DataSection(options.sizes()).write(report);
+            case JVM -> new ScenarioSections(jvms, options.sizes()).writeInProcess(report);
+            case VIRTUAL -> new ScenarioSections(jvms, options.sizes()).writeVirtualTime(report);
+            case GOSSIP -> new GossipSection(jvms, options.sizes()).write(report);
+            case APPLICATION -> new ScenarioSections(jvms, options.sizes()).writeApplications(report);
+            case CHRONICLE -> new ScenarioSections(jvms, options.sizes()).writeChronicle(report);
+            case EDGE -> new EdgeSection(jvms, options.sizes()).write(report);
+            case SITE -> new SiteSection(jvms, options.sizes()).write(report);
+            case QUORUM -> new QuorumSection(jvms, options.sizes()).write(report);
+            case TLS -> new QuorumSection(jvms, options.sizes()).writeTls(report);
+            case SEARCH -> new ScenarioSections(jvms, options.sizes()).writeSearch(report);
+            case INDEXING -> new IndexingSection(jvms, options.sizes()).write(report);
+            case VECTORSET -> new VectorSetSection(options.sizes()).write(report);
+        }
+    }
+
+    /** Writes the sections that have ended, so that an interrupted run keeps them. */
+    private void writePage() throws IOException {
+        Path page = options.page();
+        if (page == null) {
+            return;
+        }
+        Report top = new Report(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        Summary.write(top, sections);
+        if (sections.size() < options.sections().size()) {
+            top.paragraph("**The run has finished only %d of %d sections.**"
+                    .formatted(sections.size(), options.sections().size()));
+        }
+        checkPage(page);
+        String old = Files.readString(page);
+        StringBuilder text = new StringBuilder(old.substring(0, old.indexOf(BEGIN) + BEGIN.length()));
+        text.append("\n\n").append(top.markdown()).append(conditions.markdown());
+        sections.forEach(section -> text.append(section.markdown()));
+        Files.writeString(page, text.append(old.substring(old.indexOf(END))));
+    }
+
     private static void stopChildren() {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     }
@@ -98,12 +184,16 @@ public final class Benchmarks {
         }
     }
 
-    private static void describeMachine(Report report, BenchmarkOptions options) throws IOException {
+    private static void describeMachine(Report report, BenchmarkOptions options)
+            throws IOException, InterruptedException {
         var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         report.paragraph(String.format(
                 Locale.ROOT,
-                "Measured in one run on %s (%s) with %d cores%s and %.0f GiB of memory, on %s %s without JVM flags. The"
-                        + " load average was %.1f at the start.",
+                "All figures are from one run of %s, started on %s (UTC). The machine ran %s (%s) with %d cores%s and"
+                        + " %.0f GiB of memory. The JVM was %s %s, with default settings unless a section states"
+                        + " others. The load average was %.1f at the start.",
+                commit(),
+                LocalDate.now(ZoneOffset.UTC),
                 system.getName(),
                 system.getArch(),
                 system.getAvailableProcessors(),
@@ -118,6 +208,18 @@ public final class Benchmarks {
         }
         if (options.sizes().equals(BenchmarkOptions.Sizes.QUICK)) {
             report.paragraph("**This run used `--quick`. Its figures are not representative.**");
+        }
+    }
+
+    /** Describes the checkout that contains this class. */
+    private static String commit() throws InterruptedException {
+        try {
+            Path jar = ChildJvms.locate(List.of(Benchmarks.class.getName())).get(0);
+            String id = RedisProcesses.run(
+                    "git", "-C", String.valueOf(jar.getParent()), "describe", "--always", "--dirty", "--exclude=*");
+            return "commit " + id.strip().replace("-dirty", " with uncommitted changes");
+        } catch (IOException | IllegalStateException noCheckout) {
+            return "an unknown commit";
         }
     }
 

@@ -22,7 +22,7 @@ final class BillingScenario {
 
     private BillingScenario() {}
 
-    /** Returns the classes and libraries of the sample, which is built beside the samples jar, and clusterjar-spring. */
+    /** Returns the classes and libraries of the sample, built beside the samples jar, and clusterjar-spring. */
     static List<Path> classPath() throws IOException {
         Path jar = ChildJvms.locate(List.of(BillingScenario.class.getName())).get(0);
         Path target = jar.resolveSibling("../../billing/target").normalize();

@@ -5,6 +5,7 @@ import static io.clusterjar.samples.bench.ChildJvms.locate;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import io.clusterjar.samples.bench.ChildJvms.Build;
+import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,6 +46,19 @@ final class ColdSection {
             double ms = program.times().median();
             double referenceMs = (program.junit() ? mockTest : mock).times().median();
             rows.add(List.of(program.library(), program.scenario(), Report.time(ms), Report.ratio(ms, referenceMs)));
+            if (program.main() == ColdScenarios.FirstWrite.class
+                    && program.library().equals(jvms.builds().get(0).name())) {
+                for (Program peer : programs) {
+                    if (peer.scenario().equals(START)) {
+                        report.highlight(
+                                "A new JVM starts six nodes, writes and exits",
+                                Report.time(ms),
+                                peer.library() + ", one server",
+                                ms / peer.times().median(),
+                                Better.LOWER);
+                    }
+                }
+            }
         }
         report.table(rows);
     }
@@ -79,7 +93,7 @@ final class ColdSection {
                     }
                     working.remove(program);
                     System.err.println(e.getMessage());
-                    report.paragraph("Not measured, because it failed: %s (%s)."
+                    report.omission("Not measured, because it failed: %s (%s)."
                             .formatted(program.library(), program.scenario()));
                 }
             }

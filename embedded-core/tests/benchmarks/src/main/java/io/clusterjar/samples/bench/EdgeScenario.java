@@ -26,7 +26,7 @@ final class EdgeScenario {
 
     private EdgeScenario() {}
 
-    /** {@code serve DIRECTORY PORT} runs until the input ends. {@code latency DIRECTORY SIDECAR_PORT BLOCKS} reports. */
+    /** {@code serve DIRECTORY PORT} runs until input ends. {@code latency DIRECTORY SIDECAR_PORT BLOCKS} reports. */
     public static void main(String[] args) throws Exception {
         var builder = EdgeRedis.builder(Path.of(args[1]))
                 .config("appendfsync", "always")

@@ -7,9 +7,10 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 
 /**
  * A blocking client for two calls of etcd's gRPC API. Like Jedis, it has no thread and sends a request in one write, so
@@ -39,10 +40,13 @@ final class EtcdClient implements ReplicatedStore.Client {
     private int stream = -1;
     private String lastMethod = "";
 
-    EtcdClient(int port, int timeoutMs) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setTcpNoDelay(true);
-        socket.setSoTimeout(timeoutMs);
+    EtcdClient(Socket socket) throws IOException {
+        this.socket = socket;
+        if (socket instanceof SSLSocket tls) {
+            SSLParameters parameters = tls.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"h2"});
+            tls.setSSLParameters(parameters);
+        }
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
@@ -74,9 +78,9 @@ final class EtcdClient implements ReplicatedStore.Client {
         return (char) text.length() + text;
     }
 
-    private static byte[] headers(String method) {
+    private byte[] headers(String method) {
         String block = header(":method", "POST")
-                + header(":scheme", "http")
+                + header(":scheme", socket instanceof SSLSocket ? "https" : "http")
                 + header(":path", "/etcdserverpb.KV/" + method)
                 + header(":authority", "localhost")
                 + header("content-type", "application/grpc")

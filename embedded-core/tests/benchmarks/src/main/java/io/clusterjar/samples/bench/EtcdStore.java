@@ -14,21 +14,27 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three etcd members with their default settings. Each uses its port for clients, and the next one for its peers. */
+/** Three etcd members with their default settings. Each uses three ports: for clients, peers and metrics. */
 final class EtcdStore implements ReplicatedStore {
     static final String PROGRAM = "etcd";
 
     private final Path directory;
     private final List<Integer> ports;
+    private final Transport transport;
     private final Map<Integer, Process> members = new TreeMap<>();
 
-    EtcdStore(Path directory, List<Integer> ports) {
+    EtcdStore(Path directory, List<Integer> ports, Transport transport) {
         this.directory = directory;
         this.ports = ports;
+        this.transport = transport;
     }
 
-    private static String url(int port) {
-        return "http://127.0.0.1:" + port;
+    private String url(int port) {
+        return (transport.tlsDirectory() == null ? "http" : "https") + "://127.0.0.1:" + port;
+    }
+
+    private String metricsUrl(int member) {
+        return "http://127.0.0.1:" + (ports.get(member) + 2);
     }
 
     @Override
@@ -45,7 +51,17 @@ final class EtcdStore implements ReplicatedStore {
                 "--advertise-client-urls=" + url(port),
                 "--listen-peer-urls=" + url(port + 1),
                 "--initial-advertise-peer-urls=" + url(port + 1),
+                "--listen-metrics-urls=" + metricsUrl(member),
                 "--initial-cluster=" + cluster);
+        Path tls = transport.tlsDirectory();
+        if (tls != null) {
+            for (String prefix : List.of("--", "--peer-")) {
+                command.command().add(prefix + "cert-file=" + tls.resolve("machine.crt"));
+                command.command().add(prefix + "key-file=" + tls.resolve("machine.key"));
+                command.command().add(prefix + "trusted-ca-file=" + tls.resolve("ca.crt"));
+                command.command().add(prefix + "client-cert-auth");
+            }
+        }
         command.redirectErrorStream(true)
                 .redirectOutput(directory.resolve(member + ".log").toFile());
         members.put(member, command.start());
@@ -67,7 +83,7 @@ final class EtcdStore implements ReplicatedStore {
     public int leaderOf(String key) throws IOException {
         for (int member = 0; member < MEMBERS; member++) {
             URLConnection metrics =
-                    URI.create(url(ports.get(member)) + "/metrics").toURL().openConnection(Proxy.NO_PROXY);
+                    URI.create(metricsUrl(member) + "/metrics").toURL().openConnection(Proxy.NO_PROXY);
             metrics.setReadTimeout(TIMEOUT_MS);
             try (InputStream in = metrics.getInputStream()) {
                 if (new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("\netcd_server_is_leader 1")) {
@@ -80,7 +96,7 @@ final class EtcdStore implements ReplicatedStore {
 
     @Override
     public Client connect(int member, int timeoutMs) throws IOException {
-        return new EtcdClient(ports.get(member), timeoutMs);
+        return new EtcdClient(transport.connect(ports.get(member), timeoutMs));
     }
 
     @Override

@@ -152,7 +152,7 @@ final class InProcessScenario {
                 cpuMs.add((otherThreadsCpuNs() - beforeNs) / 1e6);
             }
             report("CPU per poll of 100 nodes, in ms", cpuMs.medianAfter(10 * rounds));
-            report("Size of that state, in kB", poll(server) / 1e3);
+            report("Size of the reply to that poll, in kB", poll(server) / 1e3);
         }
     }
 

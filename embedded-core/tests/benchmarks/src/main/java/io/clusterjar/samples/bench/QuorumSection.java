@@ -5,10 +5,12 @@ import static io.clusterjar.samples.bench.ReplicatedStore.TIMEOUT_MS;
 
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import io.clusterjar.samples.bench.ReplicatedStore.Client;
+import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -29,6 +31,13 @@ final class QuorumSection {
     private static final int MAX_KILLS = 3;
     private static final int PROBE_TIMEOUT_MS = 100;
     private static final long PROBE_INTERVAL_MS = 10;
+    private static final String OUTAGE = "Outage after `kill -9`";
+
+    private record Result(String title, String format, double site, double etcd) {
+        List<String> cells() {
+            return List.of(title, Report.format(format, site), Report.format(format, etcd), Report.ratio(site, etcd));
+        }
+    }
 
     private record Load(String title, int clients, boolean writes) {}
 
@@ -61,26 +70,58 @@ final class QuorumSection {
                 The stores take turns after a warm-up, and each figure is a median. An outage lasts from `kill -9` of a
                 key's master, or of etcd's leader, until a client has written that key through another member.
                 """);
-        String version = RedisProcesses.run(EtcdStore.PROGRAM, "--version")
+        measure(report, Transport.plain());
+    }
+
+    void writeTls(Report report) throws IOException, InterruptedException {
+        report.heading("Confirmed replies over TLS");
+        if (!Servers.isInstalled(EtcdStore.PROGRAM, report)) {
+            return;
+        }
+        report.paragraph("""
+                The measurements of "Confirmed replies", with the certificates of `clusterjar edge certificates`. Both
+                the site and etcd use mutual TLS, for their clients and between their members. The rates exclude the
+                handshakes. An outage includes them, because each attempt to write opens a new connection.
+                """);
+        for (Result result : measure(report, Transport.tls(jvms))) {
+            report.highlight(
+                    "Edge site over TLS: " + result.title().toLowerCase(Locale.ROOT),
+                    Report.format(result.format(), result.site()),
+                    etcdName() + " over TLS",
+                    result.site() / result.etcd(),
+                    result.title().equals(OUTAGE) ? Better.LOWER : Better.HIGHER);
+        }
+    }
+
+    private static String etcdName() throws IOException, InterruptedException {
+        return RedisProcesses.run(EtcdStore.PROGRAM, "--version")
                 .lines()
                 .findFirst()
-                .orElseThrow();
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("Measurement", "clusterjar", version.replace(" Version:", ""), "Ratio"));
+                .orElseThrow()
+                .replace(" Version:", "");
+    }
+
+    private List<Result> measure(Report report, Transport transport) throws IOException, InterruptedException {
+        List<Result> results = new ArrayList<>();
         List<Integer> ports = new ArrayList<>();
         SiteSection.addFreePorts(ports, 2 * MEMBERS);
-        try (ReplicatedStore site = new SiteStore(jvms, ports.subList(0, MEMBERS));
-                ReplicatedStore etcd = new EtcdStore(jvms.newDirectory(), ports.subList(MEMBERS, 2 * MEMBERS))) {
+        try (ReplicatedStore site = new SiteStore(jvms, ports.subList(0, MEMBERS), transport);
+                ReplicatedStore etcd =
+                        new EtcdStore(jvms.newDirectory(), ports.subList(MEMBERS, 2 * MEMBERS), transport)) {
             prepare(etcd, 1);
-            prepare(site, sizes.rounds()); // three JITs share the cores
+            prepare(site, MEMBERS * sizes.rounds()); // three JITs share the cores
             for (Load load : LOADS) {
-                rows.add(compare(
+                results.add(compare(
                         load.title(), "%,.0f", sizes.rounds(), site, etcd, store -> rate(store, load, BLOCK_MS)));
             }
             int kills = Math.min(MAX_KILLS, sizes.rounds());
-            rows.add(compare("Outage after `kill -9`", "%.2f s", kills, site, etcd, QuorumSection::outageSeconds));
+            results.add(compare(OUTAGE, "%.2f s", kills, site, etcd, QuorumSection::outageSeconds));
         }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("Measurement", "clusterjar", etcdName(), "Ratio"));
+        results.forEach(result -> rows.add(result.cells()));
         report.table(rows);
+        return results;
     }
 
     private static void prepare(ReplicatedStore store, int warmUps) throws IOException, InterruptedException {
@@ -95,7 +136,7 @@ final class QuorumSection {
         }
     }
 
-    private static List<String> compare(
+    private static Result compare(
             String title,
             String format,
             int rounds,
@@ -109,11 +150,7 @@ final class QuorumSection {
             theirs.add(measurement.of(etcd));
             ours.add(measurement.of(site));
         }
-        return List.of(
-                title,
-                Report.format(format, ours.median()),
-                Report.format(format, theirs.median()),
-                Report.ratio(ours.median(), theirs.median()));
+        return new Result(title, format, ours.median(), theirs.median());
     }
 
     /** Returns the operations per second of all clients. */

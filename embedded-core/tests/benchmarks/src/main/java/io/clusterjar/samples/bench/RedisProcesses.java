@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /**
- * Server processes for comparisons, on loopback and by default without persistence. Closing kills them and deletes their files.
+ * Server processes for comparisons, on loopback and by default without persistence. Closing kills them and deletes
+ * their files.
  */
 final class RedisProcesses implements AutoCloseable {
     private static final long TIMEOUT_NS = 60_000_000_000L;

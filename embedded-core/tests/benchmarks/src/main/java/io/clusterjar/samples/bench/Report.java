@@ -3,16 +3,20 @@ package io.clusterjar.samples.bench;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The Markdown output of {@link Benchmarks}, printed as it grows. A figure that was not measured is NaN. */
+/** A part of the Markdown output of {@link Benchmarks}, printed as it grows. A figure that was not measured is NaN. */
 final class Report {
     private static final int MAX_COLUMNS = 120;
     private static final String NOT_MEASURED = "n/a";
 
     private final StringBuilder markdown = new StringBuilder();
+    private final List<Summary.Row> highlights = new ArrayList<>();
     private final PrintStream out;
+    private String title = "";
+    private boolean incomplete;
 
     Report(PrintStream out) {
         this.out = out;
@@ -22,7 +26,39 @@ final class Report {
         return markdown.toString();
     }
 
+    String title() {
+        return title;
+    }
+
+    /** Returns a link to the heading. */
+    String link(String text) {
+        String anchor = title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "");
+        return "[" + text + "](#" + anchor.replace(' ', '-') + ")";
+    }
+
+    /** Selects a result for the {@link Summary}, if both it and the peer's were measured. */
+    void highlight(String measurement, String result, String peer, double ratio, Summary.Better better) {
+        if (Double.isFinite(ratio)) {
+            highlights.add(new Summary.Row(measurement, result, peer, ratio, better));
+        }
+    }
+
+    List<Summary.Row> highlights() {
+        return List.copyOf(highlights);
+    }
+
+    /** Adds a paragraph on why figures are missing. The {@link Summary} lists such sections. */
+    void omission(String reason) {
+        incomplete = true;
+        paragraph(reason);
+    }
+
+    boolean isIncomplete() {
+        return incomplete;
+    }
+
     void heading(String title) {
+        this.title = title;
         block("## " + title);
     }
 

@@ -28,7 +28,7 @@ final class ScenarioSections {
     void writeInProcess(Report report) throws IOException, InterruptedException {
         report.heading("In the test's JVM");
         report.paragraph("""
-                The initial data are the %s keys of the previous section, as an RDB file. The slowest command is
+                The initial data are the %s keys of "Large data sets", as an RDB file. The slowest command is
                 measured in CPU time, while as many keys are added, overwritten and deleted. The control API is polled
                 four times per second, as by the console, while one client sends pipelines of 16 requests.
                 """.formatted(Report.count(sizes.keys())));
@@ -45,10 +45,11 @@ final class ScenarioSections {
         report.heading("Simulated applications");
         report.paragraph(
                 """
-                One instance sends a `SET` and a `GET` in each simulated second to a 3+3 cluster, under %d minutes of the
-                standard fault mix. A seed includes the start of the application and the cluster's recovery. Each stack
-                has its own JVM with the agent, and runs one seed at a time: %d to warm up, and as many for the median.
-                The billing sample instead receives two HTTP requests per second, for a transaction and a cached read.
+                One instance sends a `SET` and a `GET` in each simulated second to a 3+3 cluster, under %d minutes of
+                the standard fault mix. A seed includes the start of the application and the cluster's recovery. Each
+                stack has its own JVM with the agent, and runs one seed at a time: %d to warm up, and as many for the
+                median. The billing sample instead receives two HTTP requests per second, for a transaction and a
+                cached read.
                 """.formatted(ApplicationScenario.DURATION.toMinutes(), ApplicationScenario.seeds(sizes.rounds())));
         Path agent =
                 ChildJvms.locate(List.of(ApplicationWorkload.class.getName())).get(0);

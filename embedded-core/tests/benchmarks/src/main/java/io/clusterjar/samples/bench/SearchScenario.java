@@ -182,7 +182,7 @@ final class SearchScenario {
         return vector;
     }
 
-    /** Reads every element once. A sum of integers is limited by memory, whereas one of floats waits for each addition. */
+    /** Reads every element once. A sum of integers is limited by memory; one of floats waits for each addition. */
     private static int sum(int[][] arrays) {
         int sum = 0;
         for (int[] array : arrays) {

@@ -133,7 +133,7 @@ final class Servers implements AutoCloseable {
             RedisProcesses.run(program, "--version");
             return true;
         } catch (IOException notFound) {
-            report.paragraph("`" + program + "` is not on the `PATH`, so the figures that need it are missing.");
+            report.omission("`" + program + "` is not on the `PATH`, so the figures that need it are missing.");
             return false;
         }
     }

@@ -31,16 +31,19 @@ final class SiteScenario {
 
     private SiteScenario() {}
 
-    /** {@code DIRECTORY PORT PEERS CONFIRM_REPLIES} runs until the input ends. */
+    /** {@code DIRECTORY PORT PEERS CONFIRM_REPLIES [TLS_DIRECTORY]} runs until the input ends. */
     public static void main(String[] args) throws Exception {
         boolean confirmReplies = Boolean.parseBoolean(args[3]);
-        try (EdgeRedis edge = EdgeRedis.builder(Path.of(args[0]))
+        var builder = EdgeRedis.builder(Path.of(args[0]))
                 .port(Integer.parseInt(args[1]))
                 .peers(args[2].split(",", -1))
                 .replicas(REPLICAS)
                 .confirmReplies(confirmReplies)
-                .config("appendfsync", confirmReplies ? "everysec" : "always")
-                .start()) {
+                .config("appendfsync", confirmReplies ? "everysec" : "always");
+        if (args.length > 4) {
+            builder = builder.tls(Path.of(args[4]));
+        }
+        try (EdgeRedis edge = builder.start()) {
             EdgeProcess.serve(edge.port(), words -> {
                 switch (words.get(0)) {
                     case SETTLE -> settle(edge);

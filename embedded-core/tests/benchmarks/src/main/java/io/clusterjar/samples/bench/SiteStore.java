@@ -1,6 +1,7 @@
 package io.clusterjar.samples.bench;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -10,19 +11,23 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
+import redis.clients.jedis.util.IOUtils;
 
 /** Three machines with {@code replicas(2)}, {@code confirmReplies(true)} and otherwise their default settings. */
 final class SiteStore implements ReplicatedStore {
     private final ChildJvms jvms;
     private final Path directory;
     private final List<Integer> ports;
+    private final Transport transport;
     private final Map<Integer, EdgeProcess> machines = new TreeMap<>();
 
-    SiteStore(ChildJvms jvms, List<Integer> ports) throws IOException {
+    SiteStore(ChildJvms jvms, List<Integer> ports, Transport transport) throws IOException {
         this.jvms = jvms;
         this.ports = ports;
+        this.transport = transport;
         directory = jvms.newDirectory();
     }
 
@@ -37,6 +42,10 @@ final class SiteStore implements ReplicatedStore {
                 ports.get(member),
                 peers,
                 true);
+        Path tls = transport.tlsDirectory();
+        if (tls != null) {
+            command = ChildJvms.concat(command, List.of(tls.toString()));
+        }
         EdgeProcess machine = new EdgeProcess(command, directory.resolve(member + ".log"));
         machines.put(member, machine);
         machine.readNumber();
@@ -76,7 +85,7 @@ final class SiteStore implements ReplicatedStore {
     }
 
     /** Follows one redirect, and remembers it. */
-    private static final class RoutingClient implements Client {
+    private final class RoutingClient implements Client {
         private final int seedPort;
         private final int timeoutMs;
         private final Map<String, Integer> redirects = new HashMap<>();
@@ -92,7 +101,15 @@ final class SiteStore implements ReplicatedStore {
         }
 
         private Jedis connectionFor(String key) {
-            return connections.computeIfAbsent(portOf(key), port -> new Jedis("127.0.0.1", port, timeoutMs));
+            return connections.computeIfAbsent(portOf(key), port -> new Jedis(() -> open(port)));
+        }
+
+        private Socket open(int port) {
+            try {
+                return transport.connect(port, timeoutMs);
+            } catch (IOException e) {
+                throw new JedisConnectionException(e);
+            }
         }
 
         String call(String key, Function<Jedis, String> command) throws IOException {
@@ -120,7 +137,8 @@ final class SiteStore implements ReplicatedStore {
 
         @Override
         public void close() {
-            connections.values().forEach(Jedis::close);
+            // Closing flushes, which fails again after a failed handshake.
+            connections.values().forEach(IOUtils::closeQuietly);
         }
     }
 }

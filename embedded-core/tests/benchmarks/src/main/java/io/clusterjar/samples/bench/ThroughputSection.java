@@ -4,16 +4,21 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.ProxyNode;
 import io.clusterjar.Twemproxy;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
+import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import redis.clients.jedis.Jedis;
 
 /** Measures requests per second relative to a reference: Redis, nutcracker, or a node without request recording. */
 final class ThroughputSection {
     private static final int PIPELINE = 16;
     private static final int WARM_UPS = 3;
+    private static final String TLS_SET = "`SET` over TLS";
     private static final List<String> TESTS = List.of("set", "get", "incr", "mset", "lpush", "sadd", "hset", "zadd");
     private static final String LOCK = """
             redis.call('set', KEYS[1], ARGV[1], 'PX', 30000)
@@ -32,9 +37,13 @@ final class ThroughputSection {
 
     private final Sizes sizes;
     private final List<List<String>> rows = new ArrayList<>();
+    private final Map<String, Result> unpipelined = new HashMap<>();
 
     /** The ports of the measured server and of its reference. */
     private record Pair(int port, int referencePort, String reference) {}
+
+    /** The median requests per second of the measured server, and the median ratio to its reference. */
+    private record Result(double rate, double ratio) {}
 
     ThroughputSection(Sizes sizes) {
         this.sizes = sizes;
@@ -58,6 +67,15 @@ final class ThroughputSection {
         }
         recording();
         report.table(rows);
+        for (String title : List.of("`SET`", TLS_SET)) {
+            Result result = Objects.requireNonNull(unpipelined.get(title));
+            report.highlight(
+                    title + ", 50 clients without pipelining",
+                    Report.rounded(result.rate()) + " per second",
+                    Servers.nameOf(Servers.REDIS),
+                    result.ratio(),
+                    Better.HIGHER);
+        }
     }
 
     private void commands() throws IOException, InterruptedException {
@@ -101,7 +119,7 @@ final class ThroughputSection {
                     ca);
             redis.awaitPongs();
             compare(
-                    "`SET` over TLS",
+                    TLS_SET,
                     new Pair(embedded.port(), port, Servers.nameOf(Servers.REDIS)),
                     List.of("--tls", "--cacert", ca, "--cert", cert, "--key", key, "-t", "set"));
         }
@@ -148,18 +166,24 @@ final class ThroughputSection {
     }
 
     private void compare(String title, Pair pair, List<String> arguments) throws IOException, InterruptedException {
+        Result single = measure(pair, new RedisBenchmark(1, sizes.keys() / 50, sizes.keys() / 10, arguments));
+        Result pipelined = measure(pair, new RedisBenchmark(PIPELINE, sizes.keys() / 10, sizes.keys() / 10, arguments));
+        unpipelined.put(title, single);
         rows.add(List.of(
                 title,
                 pair.reference(),
-                ratio(pair, new RedisBenchmark(1, sizes.keys() / 50, sizes.keys() / 10, arguments)),
-                ratio(pair, new RedisBenchmark(PIPELINE, sizes.keys() / 10, sizes.keys() / 10, arguments))));
+                Report.format("%.2f", single.ratio()),
+                Report.format("%.2f", pipelined.ratio())));
     }
 
-    private String ratio(Pair pair, RedisBenchmark turn) throws IOException, InterruptedException {
+    private Result measure(Pair pair, RedisBenchmark turn) throws IOException, InterruptedException {
+        Samples rates = new Samples();
         Samples ratios = new Samples();
         for (int i = 0; i < WARM_UPS + sizes.rounds(); i++) {
-            ratios.add(turn.rate(pair.port()) / turn.rate(pair.referencePort()));
+            double rate = turn.rate(pair.port());
+            rates.add(rate);
+            ratios.add(rate / turn.rate(pair.referencePort()));
         }
-        return Report.format("%.2f", ratios.medianAfter(WARM_UPS));
+        return new Result(rates.medianAfter(WARM_UPS), ratios.medianAfter(WARM_UPS));
     }
 }

@@ -3,6 +3,7 @@ package io.clusterjar.samples.bench;
 import io.clusterjar.samples.bench.BenchmarkOptions.Sizes;
 import io.clusterjar.samples.bench.ChildJvms.Build;
 import io.clusterjar.samples.bench.ChildJvms.Outcome;
+import io.clusterjar.samples.bench.Summary.Better;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +31,16 @@ final class WaitSections {
                 times("Failover", outcomes, "failover"),
                 times("First failover of a JVM", outcomes, "first failover")));
         if (Servers.isInstalled(Servers.REDIS, report) && Servers.isInstalled("redis-cli", report)) {
+            double realMs = realClusterMs();
+            double startMs = outcomes.get(0).figure("start");
+            report.highlight(
+                    "A warm JVM starts a cluster of six nodes",
+                    Report.time(startMs),
+                    Servers.nameOf(Servers.REDIS),
+                    startMs / realMs,
+                    Better.LOWER);
             report.paragraph("Six processes of %s and `redis-cli --cluster create` take %s."
-                    .formatted(Servers.nameOf(Servers.REDIS), Report.time(realClusterMs())));
+                    .formatted(Servers.nameOf(Servers.REDIS), Report.time(realMs)));
         }
     }
 
@@ -51,8 +60,12 @@ final class WaitSections {
         report.heading("Clock jumps");
         report.paragraph("""
                 The time of `clock().advance(..)` on a new, healthy deployment in a warm JVM. Each figure is the median
-                of %d runs, or of as many as start within 2 s. A year is measured only for this version, and only if a
-                day takes at most 1 s.""".formatted(sizes.rounds()));
+                of %d runs, or of as many as start within 2 s. A year is measured only if a day takes at most 1 s%s.
+                """.formatted(
+                        sizes.rounds(),
+                        jvms.builds().size() > 1
+                                ? ", and never for " + jvms.builds().get(1).name()
+                                : ""));
         List<Outcome> outcomes = run("clock", build -> List.of(sizes.jumpHours(), !build.baseline()));
         String hours = sizes.jumpHours() + " h";
         List<List<String>> rows = new ArrayList<>();
