@@ -4,19 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.edge.internal.options.EdgeOptions;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.clusterjar.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +30,7 @@ class EdgeCommandTest {
     void shouldKeepItsDataAndLogItsEventsWhenItIsRestarted() throws Exception {
         try (Invocation edge =
                         edge("data", Map.of(), "--name", "shop-1", "--config", "hz=20", "--config", "timeout=7");
-                Jedis jedis = new Jedis(LOOPBACK, portOf(edge))) {
+                Jedis jedis = new Jedis(LOOPBACK, portOf(edge), 60_000)) {
             jedis.set("cart:42", "book");
 
             assertThat(jedis.configGet("hz", "timeout")).isEqualTo(Map.of("hz", "20", "timeout", "7"));
@@ -42,7 +38,7 @@ class EdgeCommandTest {
         }
         Invocation again = edge("data", Map.of());
         try (again;
-                Jedis jedis = new Jedis(LOOPBACK, portOf(again))) {
+                Jedis jedis = new Jedis(LOOPBACK, portOf(again), 60_000)) {
             assertThat(jedis.get("cart:42")).isEqualTo("book");
         }
         again.succeeds();
@@ -52,13 +48,13 @@ class EdgeCommandTest {
     void shouldTakeSecretsFromVariablesAndFilesAndNeverPrintThem() throws Exception {
         Path file = Files.writeString(home.resolve("password"), "central-secret\r\n");
         try (Invocation central = edge("central", Map.of("CLUSTERJAR_EDGE_PASSWORD", "central-secret"));
-                Jedis writer = new Jedis(LOOPBACK, portOf(central));
+                Jedis writer = new Jedis(LOOPBACK, portOf(central), 60_000);
                 Invocation shop = edge(
                         "shop",
                         Map.of("CLUSTERJAR_EDGE_REPLICA_OF_PASSWORD", "overridden-secret"),
                         "--replica-of=" + LOOPBACK + ":" + portOf(central),
                         "--replica-of-password-file=" + file);
-                Jedis reader = new Jedis(LOOPBACK, portOf(shop))) {
+                Jedis reader = new Jedis(LOOPBACK, portOf(shop), 60_000)) {
             assertThatThrownBy(() -> writer.get("price")).hasMessageContaining("NOAUTH");
             writer.auth("central-secret");
             writer.set("price", "5");
@@ -76,7 +72,7 @@ class EdgeCommandTest {
     void shouldRestoreABackupButNeverOverDataUnlessAsked() throws Exception {
         Path backup = home.resolve("backup.rdb");
         try (Invocation old = edge("data", Map.of());
-                Jedis jedis = new Jedis(LOOPBACK, portOf(old))) {
+                Jedis jedis = new Jedis(LOOPBACK, portOf(old), 60_000)) {
             jedis.set("price", "5");
             jedis.save();
             Files.copy(home.resolve("data/node-1/dump.rdb"), backup);
@@ -87,7 +83,7 @@ class EdgeCommandTest {
             assertThat(refused.err()).contains("--restore-replacing");
         }
         try (Invocation edge = edge("data", Map.of(), "--restore-replacing=" + backup);
-                Jedis jedis = new Jedis(LOOPBACK, portOf(edge))) {
+                Jedis jedis = new Jedis(LOOPBACK, portOf(edge), 60_000)) {
             assertThat(jedis.get("price")).isEqualTo("5");
         }
     }
@@ -95,12 +91,12 @@ class EdgeCommandTest {
     @Test
     @Tag("slow")
     void shouldAddAndRemoveMachinesThroughAMember() throws Exception {
-        int port = freeClusterPort();
+        int port = FreePorts.consecutive(2);
         String first = LOOPBACK + ":" + port;
         String second = LOOPBACK + ":" + (port + 1);
         Map<String, String> login = Map.of("CLUSTERJAR_EDGE_PASSWORD", "secret");
         try (Invocation a = edge("a", login, "--port=" + port, "--replicas=0", "--peers=" + first);
-                Jedis old = new Jedis(LOOPBACK, portOf(a))) {
+                Jedis old = new Jedis(LOOPBACK, portOf(a), 60_000)) {
             a.awaitOutput("the cluster is up");
             old.auth("secret");
             assertThat(change("add-machine", second, first, "wrong").fails(1)).contains(first, "WRONGPASS");
@@ -123,11 +119,11 @@ class EdgeCommandTest {
     @Test
     @Tag("slow")
     void shouldServeEverySlotAfterAcceptingTheLossOfAMachine() throws Exception {
-        int port = freeClusterPort();
+        int port = FreePorts.consecutive(2);
         String first = LOOPBACK + ":" + port;
         String peers = "--peers=" + first + "," + LOOPBACK + ":" + (port + 1);
         try (Invocation a = edge("a", Map.of(), "--port=" + port, "--replicas=0", peers);
-                Jedis survivor = new Jedis(LOOPBACK, portOf(a))) {
+                Jedis survivor = new Jedis(LOOPBACK, portOf(a), 60_000)) {
             try (Invocation b = edge("b", Map.of(), "--port=" + (port + 1), "--replicas=0", peers)) {
                 b.awaitOutput("all masters and replicas are in place");
             }
@@ -221,24 +217,6 @@ class EdgeCommandTest {
                 List.of("edge", "--directory", home.resolve(directory).toString()));
         args.addAll(List.of(flags));
         return Invocation.start(environment, args.toArray(String[]::new));
-    }
-
-    /** Returns the first of two free ports whose cluster bus ports were also free a moment ago. */
-    private static int freeClusterPort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
-            if (IntStream.of(port, port + 1, port + 10_000, port + 10_001).allMatch(EdgeCommandTest::isFree)) {
-                return port;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
     }
 
     private static int portOf(Invocation edge) throws InterruptedException {

@@ -8,15 +8,13 @@ import io.clusterjar.cli.api.Json;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeHandles;
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +78,7 @@ class EdgeStatusCommandTest {
     @Test
     @Tag("slow")
     void shouldShowEachMachineOfASiteAsItFormsAndLosesOne() throws IOException {
-        int port = freePorts(6);
+        int port = FreePorts.consecutive(6);
         String[] peers = IntStream.of(0, 2, 4)
                 .mapToObj(offset -> LOOPBACK + ":" + (port + offset))
                 .toArray(String[]::new);
@@ -132,23 +130,5 @@ class EdgeStatusCommandTest {
             """)
     void shouldExplainTheErrorWhenTheCommandLineIsInvalid(String line, String message) {
         assertThat(Invocation.start(home, line.split(" ")).fails(2)).contains(message);
-    }
-
-    /** Returns the first of consecutive ports that were free a moment ago, like their cluster bus ports. */
-    private static int freePorts(int count) {
-        while (true) {
-            int first = ThreadLocalRandom.current().nextInt(10_000, 20_000);
-            if (IntStream.range(first, first + count).allMatch(port -> isFree(port) && isFree(port + 10_000))) {
-                return first;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
     }
 }

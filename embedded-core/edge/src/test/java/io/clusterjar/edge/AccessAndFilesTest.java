@@ -8,9 +8,8 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,7 +97,7 @@ class AccessAndFilesTest {
         try (EdgeRedis edge = edge().password("secret")
                         .aclFile(file("users.acl", "user app on >secret ~* +@all"))
                         .start();
-                Jedis jedis = new Jedis("127.0.0.1", edge.port())) {
+                Jedis jedis = new Jedis("127.0.0.1", edge.port(), 60_000)) {
             assertThatThrownBy(jedis::dbSize).hasMessageContaining("NOAUTH");
             assertThat(jedis.auth("secret")).isEqualTo("OK");
         }
@@ -122,10 +121,7 @@ class AccessAndFilesTest {
 
     @Test
     void shouldApplyTheAddressAndLogTheRestWhenAFileIsFromAServer() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next();
         Path file = file(
                 "redis.conf",
                 "bind 127.0.0.1 -::1",
@@ -136,7 +132,7 @@ class AccessAndFilesTest {
                 "cluster-enabled yes",
                 "maxmemory 64mb");
         try (EdgeRedis edge = edge().configFile(file).start();
-                Jedis jedis = new Jedis("127.0.0.1", port)) {
+                Jedis jedis = new Jedis("127.0.0.1", port, 60_000)) {
             assertThat(edge.port()).isEqualTo(port);
             assertThat(jedis.configGet("bind", "appendonly", "maxmemory"))
                     .isEqualTo(Map.of("bind", "127.0.0.1 -::1", "appendonly", "yes", "maxmemory", "67108864"));

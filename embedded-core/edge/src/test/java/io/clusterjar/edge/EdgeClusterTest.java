@@ -7,6 +7,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,7 +237,7 @@ class EdgeClusterTest {
         }
     }
 
-    private String freePeer() throws IOException {
-        return FreePeers.next(peers).toString();
+    private static String freePeer() {
+        return "127.0.0.1:" + FreePorts.consecutive(2);
     }
 }

@@ -11,6 +11,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.edge.internal.options.EdgeDescription;
 import io.clusterjar.edge.internal.options.EdgeOption;
 import io.clusterjar.edge.internal.options.EdgeOptions;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -222,7 +223,7 @@ class EdgeOptionsTest {
 
     @Test
     void shouldRefuseEmptyPeersWhenTheDirectoryBelongsToASite() throws IOException {
-        int port = FreePeers.next(List.of()).port();
+        int port = FreePorts.consecutive(2);
         EdgeDescription site = describe("replica-of= replicas=0 port=" + port + " peers=127.0.0.1:" + port);
         site.start(site.builder()).close();
         assertThat(CapturedLog.lines()).noneMatch(line -> line.contains("is empty"));

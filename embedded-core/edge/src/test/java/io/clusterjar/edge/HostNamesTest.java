@@ -9,6 +9,7 @@ import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.runtime.os.NameService;
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,7 +105,7 @@ class HostNamesTest {
     @Test
     @Tag("slow")
     void shouldKeepObservingWhileAPeerIsLookedUp() throws IOException, InterruptedException {
-        int port = FreePeers.next(List.of()).port();
+        int port = FreePorts.consecutive(2);
         EdgeRedisBuilder options = EdgeRedis.builder(directory)
                 .port(port)
                 .peers("box.test:" + port)

@@ -10,6 +10,7 @@ import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
 import io.clusterjar.edge.internal.monitor.StopAdvice;
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -35,7 +36,7 @@ class HttpPortTest {
 
     @BeforeEach
     void findPort() throws IOException {
-        port = FreePeers.next(List.of()).port();
+        port = FreePorts.next();
     }
 
     private EdgeRedisBuilder options() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.endurance.BrokenPeer;
 import io.clusterjar.testing.endurance.BrokenPeer.Failure;
 import io.clusterjar.testing.endurance.Endurance;
@@ -85,7 +86,7 @@ class MachineEnduranceTest {
 
     @Test
     void shouldNotGrowWhenProbesOfTheTlsAndHttpPortsVanish() throws Exception {
-        int http = FreePeers.next(List.of()).port();
+        int http = FreePorts.next();
         builder.tls(TlsDirectory.create(directory.resolve("tls")).path()).http("127.0.0.1", http);
         try (EdgeRedis edge = builder.start()) {
             endurance.firstRound(250).assertNoGrowthPer(new VanishingClients(edge.port(), VanishingClients.PROBES));

@@ -2,6 +2,7 @@ package io.clusterjar.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.OtherJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -95,7 +96,7 @@ class ShutdownTest {
 
     @Test
     void shouldNeedOnlyTwoModulesOfTheJdk() throws IOException, InterruptedException {
-        String port = Integer.toString(FreePeers.next(List.of()).port());
+        String port = Integer.toString(FreePorts.consecutive(2));
 
         assertThat(run(List.of("--limit-modules", "java.base,java.management"), Minimal.class, port))
                 .contains("ready")

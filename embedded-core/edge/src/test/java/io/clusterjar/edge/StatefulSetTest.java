@@ -5,16 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.edge.internal.cluster.ClusterLauncher;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.edge.internal.machine.Machine;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.Repository;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -51,23 +49,13 @@ class StatefulSetTest {
         manifest = Files.readString(Repository.ROOT.resolve("docs/guides/edge/edge-deployment.md"));
         assertThat(manifest).containsPattern("readinessProbe:\\s+httpGet: \\{path: /synced,");
         publishesNotReady = Boolean.parseBoolean(setting("publishNotReadyAddresses: "));
-        do {
-            port = ThreadLocalRandom.current().nextInt(12_000, 22_000);
-        } while (!IntStream.range(port, port + 3).allMatch(each -> isFree(each) && isFree(each + 10_000)));
+        port = FreePorts.consecutive(3);
     }
 
     @AfterEach
     void deletePods() {
         pods.values().forEach(pod -> pod.edge().member("close").skipHandover());
         pods.values().forEach(pod -> pod.edge().close());
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
     }
 
     private String setting(String prefix) {

@@ -12,6 +12,7 @@ import io.clusterjar.Tls;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
@@ -178,10 +179,7 @@ class UpstreamReplicaTest {
     @Tag("slow")
     void shouldReplicateARealServerWhenItUsesAPasswordOrTls() throws IOException {
         KeyRing ring = KeyRing.generate(List.of(HOST));
-        int tlsPort;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            tlsPort = free.getLocalPort();
-        }
+        int tlsPort = FreePorts.next();
         try (RealRedis real = RealRedis.start(
                         "--repl-diskless-sync-delay", "0",
                         "--tls-port", Integer.toString(tlsPort),

@@ -7,6 +7,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.testing.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -46,7 +47,7 @@ class ClientLimitTest {
         long allowed =
                 ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getMaxFileDescriptorCount()
                         - 32;
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         config.set(ConfigKey.BIND, "127.0.0.1");
         config.set(ConfigKey.PORT, port);
         try (RedisRunner server = RedisRunner.start(config, directory, log);

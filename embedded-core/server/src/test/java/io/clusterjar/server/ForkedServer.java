@@ -1,18 +1,18 @@
 package io.clusterjar.server;
 
+import io.clusterjar.testing.FreePorts;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import redis.clients.jedis.Jedis;
 
 /** Runs the server in a child JVM and captures its output. */
@@ -108,26 +108,9 @@ final class ForkedServer implements AutoCloseable {
         return new Jedis("127.0.0.1", port, 60_000);
     }
 
-    /**
-     * Returns ports that were free a moment ago, as were their cluster bus ports. Both are below the ephemeral range,
-     * where an outgoing connection could take them before the server starts.
-     */
-    static List<Integer> freePorts(int count) throws IOException {
-        List<Integer> free = new ArrayList<>();
-        for (int port = 12_000 + (int) (ProcessHandle.current().pid() % 1000) * 10; free.size() < count; port++) {
-            if (isFree(port) && isFree(port + 10_000)) {
-                free.add(port);
-            }
-        }
-        return free;
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
+    static List<Integer> freePorts(int count) {
+        int first = FreePorts.consecutive(count);
+        return IntStream.range(first, first + count).boxed().toList();
     }
 
     @Override

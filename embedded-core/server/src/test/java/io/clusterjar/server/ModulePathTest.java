@@ -9,6 +9,7 @@ import io.clusterjar.json.JsonModule;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.runtime.RealTimeRuntime;
 import io.clusterjar.search.SearchModule;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.timeseries.TimeSeriesModule;
 import io.clusterjar.vectorset.VectorSetModule;
 import java.io.File;
@@ -40,7 +41,7 @@ class ModulePathTest {
 
     @Test
     void shouldServeWhenStartedOnTheModulePath(@TempDir Path directory) throws Exception {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         List<String> launch = List.of("-p", modulePath(), "-m", "io.clusterjar.server/io.clusterjar.server.Main");
 
         try (ForkedServer server =
@@ -62,7 +63,7 @@ class ModulePathTest {
 
     @Test
     void shouldFindEveryModuleOnTheModulePath(@TempDir Path directory) throws Exception {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         List<String> launch = List.of(
                 "-p",
                 modulePath(

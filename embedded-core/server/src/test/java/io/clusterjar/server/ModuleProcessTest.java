@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class ModuleProcessTest {
 
     @Test
     void shouldRefuseJsonWriteWhenItsMatchesDoNotFitInMemory() throws IOException {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         try (ForkedServer server = start(port, "");
                 Jedis client = connect(server, port)) {
             String document = "[[" + "1,".repeat(94) + "1]]";
@@ -47,7 +48,7 @@ class ModuleProcessTest {
 
     @Test
     void shouldKeepKeysAndRecoverWhenIndexDoesNotFitInMemory() throws IOException {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         try (ForkedServer server = start(port, "--enable-debug-command yes");
                 Jedis client = connect(server, port)) {
             String schema =
@@ -73,7 +74,7 @@ class ModuleProcessTest {
 
     @Test
     void shouldRefuseEnormousValuesAndRangesAndKeepServing() throws IOException {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         try (ForkedServer server = ForkedServer.startWithHeap(128, directory, arguments(port, ""));
                 Jedis client = connect(server, port)) {
             run(client, "TS.ADD sparse 1 1 LABELS kind sparse");

@@ -3,6 +3,7 @@ package io.clusterjar.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.FreePorts;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class ReleasedCommandLineTest {
 
     @Test
     void shouldStartASentinelWhenTheSentinelOptionIsGiven() throws Exception {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         Files.writeString(directory.resolve("sentinel.conf"), "bind 127.0.0.1\nport " + port + "\n");
 
         try (ForkedServer server = ForkedServer.start(directory, "sentinel.conf", "--sentinel")) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class SentinelRunnerTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
     void shouldFailOverAndPersistNewMaster() throws Exception {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .replicas(1)
                 .password("W\u00f6rter")
@@ -85,7 +86,7 @@ class SentinelRunnerTest {
     @Test
     @Tag("long")
     void shouldCrashWhenFailureIsSimulated() throws Exception {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().replicas(1).engine(NodeEngine.EMBEDDED).start()) {
             write(
@@ -120,7 +121,7 @@ class SentinelRunnerTest {
     })
     @Tag("long")
     void shouldReportInvalidLine(String option, String line, String reason) throws Exception {
-        write("port " + ForkedServer.freePorts(1).get(0), line);
+        write("port " + FreePorts.next(), line);
         try (ForkedServer sentinel = ForkedServer.start(directory, "watch.conf", option)) {
             assertThat(sentinel.awaitExit()).isEqualTo(1);
             assertThat(sentinel.printed)

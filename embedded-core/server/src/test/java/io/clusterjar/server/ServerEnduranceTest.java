@@ -1,5 +1,6 @@
 package io.clusterjar.server;
 
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.endurance.BrokenPeer;
 import io.clusterjar.testing.endurance.BrokenPeer.Failure;
 import io.clusterjar.testing.endurance.Endurance;
@@ -21,7 +22,7 @@ class ServerEnduranceTest {
     Path directory;
 
     private Path config(String... lines) throws IOException {
-        String common = "port " + ForkedServer.freePorts(1).get(0) + "\n";
+        String common = "port " + FreePorts.next() + "\n";
         return Files.writeString(directory.resolve("server.conf"), common + String.join("\n", lines));
     }
 

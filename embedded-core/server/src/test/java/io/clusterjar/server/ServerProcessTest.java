@@ -3,6 +3,7 @@ package io.clusterjar.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ class ServerProcessTest {
     private Path directory;
 
     private static int port() throws IOException {
-        return ForkedServer.freePorts(1).get(0);
+        return FreePorts.next();
     }
 
     private Path write(String... lines) throws IOException {

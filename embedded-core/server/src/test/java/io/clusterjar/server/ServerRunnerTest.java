@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.testing.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,7 +41,7 @@ class ServerRunnerTest {
 
     @Test
     void shouldServeSavedKeysWhenLoadDelayHasPassed() throws IOException {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         ServerConfig config = new ServerConfig();
         config.set(ConfigKey.PORT, port);
         config.set(ConfigKey.KEY_LOAD_DELAY, 50_000);
@@ -58,7 +59,7 @@ class ServerRunnerTest {
 
     @Test
     void shouldReleaseDirectoryWhenStopped() throws IOException {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         RedisRunner first = start(port);
         assertThatThrownBy(() -> start(port)).isInstanceOf(RuntimeException.class);
         assertThat(logText()).contains("Address already in use").doesNotContain("cluster configuration file");
@@ -74,7 +75,7 @@ class ServerRunnerTest {
 
     @Test
     void shouldReleaseDirectoryWhenCleanupFails() throws IOException {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         RedisRunner first = start(port);
         IllegalStateException failure = new IllegalStateException("as if");
         first.runtime().onClose(() -> {
@@ -89,7 +90,7 @@ class ServerRunnerTest {
     /** Otherwise the next Ctrl-C would count as a repeated signal and exit without saving. */
     @Test
     void shouldCancelShutdownWhenSaveFails() throws IOException {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         try (RedisRunner server = start(port);
                 Jedis jedis = ForkedServer.client(port)) {
             jedis.set("cart", "book");

@@ -3,6 +3,7 @@ package io.clusterjar.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -66,7 +67,7 @@ class UnixSocketTest {
     }
 
     private Path configure(String lines) throws IOException {
-        String port = "port " + ForkedServer.freePorts(1).get(0) + "\n";
+        String port = "port " + FreePorts.next() + "\n";
         return Files.writeString(directory.resolve("redis.conf"), port + "unixsocket r.sock\n" + lines);
     }
 
@@ -118,7 +119,7 @@ class UnixSocketTest {
 
     @Test
     void shouldOpenAPortLaterWhenItStartedWithTheSocketOnly() throws IOException {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         try (InProcessServer server = InProcessServer.redis(configure("port 0\n"));
                 Client unix = new Client()) {
             assertThat(server.port()).isZero();

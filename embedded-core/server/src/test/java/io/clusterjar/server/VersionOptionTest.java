@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,7 @@ class VersionOptionTest {
 
     @Test
     void shouldUseTheVariableWhenTheOptionIsAbsent(@TempDir Path directory) throws Exception {
-        String[] args = {
-            "--bind", "127.0.0.1", "--port", "" + ForkedServer.freePorts(1).get(0)
-        };
+        String[] args = {"--bind", "127.0.0.1", "--port", "" + FreePorts.next()};
         try (ForkedServer server = ForkedServer.start(directory, Map.of("CLUSTERJAR_VERSION", "valkey-8.1"), args)) {
             assertThat(server.awaitLine(" version=").printed).anyMatch(line -> line.contains("Valkey version=8.1."));
         }
@@ -36,7 +35,7 @@ class VersionOptionTest {
 
     @Test
     void shouldAcceptTheDirectivesOfTheSelectedVersion(@TempDir Path directory) throws Exception {
-        int port = ForkedServer.freePorts(1).get(0);
+        int port = FreePorts.next();
         String[] args =
                 ("--bind 127.0.0.1 --port " + port + " --availability-zone a --server-version valkey-9.1").split(" ");
         try (ForkedServer server = ForkedServer.start(directory, args).awaitLine("* Ready to accept connections tcp");

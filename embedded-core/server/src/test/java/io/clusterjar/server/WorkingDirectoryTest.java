@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class WorkingDirectoryTest {
     }
 
     private Path configure(String lines) throws IOException {
-        String port = "port " + ForkedServer.freePorts(1).get(0) + "\n";
+        String port = "port " + FreePorts.next() + "\n";
         return Files.writeString(directory.resolve("redis.conf"), port + lines);
     }
 

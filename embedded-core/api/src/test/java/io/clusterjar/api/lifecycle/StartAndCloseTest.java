@@ -16,6 +16,7 @@ import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.engine.port.net.Ports;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -133,7 +134,7 @@ class StartAndCloseTest {
 
     @Test
     void shouldListenOnThePortsThatAreAskedFor() throws Exception {
-        int first = Ports.freeRange(8);
+        int first = FreePorts.consecutive(8);
         try (var cluster = EmbeddedCluster.builder()
                         .masters(3)
                         .replicas(1)
@@ -157,7 +158,7 @@ class StartAndCloseTest {
 
     @Test
     void shouldNameThePortAndStopAllWhenAnotherClusterHasIt() throws Exception {
-        int first = Ports.freeRange(5);
+        int first = FreePorts.consecutive(5);
         try (var cluster = EmbeddedCluster.builder().masters(2).port(first + 2).start()) {
             assertThatThrownBy(() -> EmbeddedCluster.builder()
                             .masters(3)
@@ -284,7 +285,7 @@ class StartAndCloseTest {
 
     @Test
     void shouldAddANodeOnAFreePortWhenTheNextPortIsInUse() throws IOException {
-        int first = Ports.freeRange(2);
+        int first = FreePorts.consecutive(2);
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(1).port(first).start()) {
             try (ServerSocket next = new ServerSocket(first + 1, 1, InetAddress.getByName("127.0.0.1"))) {

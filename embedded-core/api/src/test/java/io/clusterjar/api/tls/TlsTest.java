@@ -12,12 +12,11 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
 import io.clusterjar.access.Handles;
-import io.clusterjar.engine.port.net.Ports;
 import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -349,10 +348,7 @@ class TlsTest {
                 .start()) {
             ClusterNode master = both.node(0);
             ClusterNode replica = both.node(1);
-            int port;
-            try (ServerSocket free = Ports.listen(0)) {
-                port = free.getLocalPort();
-            }
+            int port = FreePorts.next();
             master.execute("CONFIG", "SET", "tls-port", "" + port);
             replica.execute("CONFIG", "SET", "tls-replication", "yes");
             replica.execute("REPLICAOF", "127.0.0.1", "" + port);

@@ -19,11 +19,10 @@ import io.clusterjar.internal.client.SocketConnection.Login;
 import io.clusterjar.internal.client.SocketConnection.Options;
 import io.clusterjar.internal.client.SocketConnection.Tls;
 import io.clusterjar.internal.client.Transport.NotSentException;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -178,9 +177,10 @@ class RoutingClientTest {
     @Test
     @Tag("slow")
     void shouldFollowRedirectsBetweenRealServers() throws IOException {
-        String busPort = freePort();
+        String busPort = Integer.toString(FreePorts.next());
         try (RealRedis first = RealRedis.start("--cluster-enabled", "yes", "--cluster-port", busPort);
-                RealRedis second = RealRedis.start("--cluster-enabled", "yes", "--cluster-port", freePort());
+                RealRedis second = RealRedis.start(
+                        "--cluster-enabled", "yes", "--cluster-port", Integer.toString(FreePorts.next()));
                 RespClient source = first.connect();
                 RespClient target = second.connect();
                 EmbeddedRedis waiter = EmbeddedRedis.builder().start();
@@ -209,11 +209,5 @@ class RoutingClientTest {
 
     private static String idOf(RespClient server) {
         return server.call("CLUSTER", "MYID").replaceAll("(?s).*([0-9a-f]{40}).*", "$1");
-    }
-
-    private static String freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            return String.valueOf(socket.getLocalPort());
-        }
     }
 }

@@ -2,24 +2,20 @@ package io.clusterjar.edge.site;
 
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.clusterjar.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 
 /** Three machines in this JVM. Each has its own deployment, so they communicate over real loopback sockets. */
 final class LoopbackSite implements AutoCloseable {
     static final int MACHINES = 3;
     private static final int NODES = 2 * (MACHINES + 1); // one more for a replacement
-    private static final int BUS_OFFSET = 10_000;
 
     final List<EdgeRedis> machines = new ArrayList<>();
     final List<String> peers = new ArrayList<>();
-    private final int firstPort = freePorts();
+    private final int firstPort = FreePorts.consecutive(NODES);
     private final Path directory;
     private final UnaryOperator<EdgeRedisBuilder> options;
 
@@ -73,29 +69,6 @@ final class LoopbackSite implements AutoCloseable {
 
     int port(int machine) {
         return firstPort + 2 * machine;
-    }
-
-    /** Finds consecutive free ports which, like their bus ports, are below the ephemeral range. */
-    private static int freePorts() {
-        for (int attempt = 0; attempt < 100; attempt++) {
-            int first = ThreadLocalRandom.current().nextInt(12_000, 22_000);
-            boolean free = true;
-            for (int port = first; port < first + NODES; port++) {
-                free &= isFree(port) && isFree(port + BUS_OFFSET);
-            }
-            if (free) {
-                return first;
-            }
-        }
-        throw new IllegalStateException("No " + NODES + " consecutive ports are free");
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
     }
 
     @Override

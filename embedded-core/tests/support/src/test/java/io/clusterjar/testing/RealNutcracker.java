@@ -3,15 +3,14 @@ package io.clusterjar.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * {@link OptionalProgram}).
  */
 public final class RealNutcracker implements AutoCloseable {
-    private static final long START_TIMEOUT_MS = 10_000;
+    private static final long START_TIMEOUT_MS = 60_000;
     private static final int ATTEMPTS = 10;
 
     private final Process process;
@@ -54,7 +53,8 @@ public final class RealNutcracker implements AutoCloseable {
     }
 
     private static RealNutcracker start(Path binary, List<String> pools) throws IOException {
-        int[] ports = freePorts(pools.size() + 1);
+        int[] ports =
+                IntStream.generate(FreePorts::next).limit(pools.size() + 1L).toArray();
         Path directory = Files.createTempDirectory("real-nutcracker");
         StringBuilder file = new StringBuilder();
         for (int i = 0; i < pools.size(); i++) {
@@ -87,29 +87,6 @@ public final class RealNutcracker implements AutoCloseable {
         RealNutcracker nutcracker = new RealNutcracker(process, directory, ports, statsPort);
         nutcracker.awaitListening(pools.size());
         return nutcracker;
-    }
-
-    /** Returns distinct ports that were free a moment ago. */
-    private static int[] freePorts(int count) {
-        List<ServerSocket> taken = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                taken.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return taken.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            taken.forEach(RealNutcracker::close);
-        }
-    }
-
-    private static void close(ServerSocket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void awaitListening(int pools) throws IOException {

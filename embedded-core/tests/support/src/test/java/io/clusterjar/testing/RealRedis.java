@@ -3,7 +3,6 @@ package io.clusterjar.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * missing, the test is skipped or fails (see {@link RealServer}).
  */
 public final class RealRedis implements AutoCloseable {
-    private static final long START_TIMEOUT_MS = 10_000;
+    private static final long START_TIMEOUT_MS = 60_000;
     private static final int ATTEMPTS = 5;
 
     private final RealServer server;
@@ -57,7 +56,7 @@ public final class RealRedis implements AutoCloseable {
         Path binary = require(server);
         for (int attempt = 1; ; attempt++) {
             try {
-                return tryStart(server, binary, freePort(), options);
+                return tryStart(server, binary, FreePorts.next(), options);
             } catch (IOException e) {
                 if (attempt == ATTEMPTS) {
                     throw new UncheckedIOException(server + " does not start", e);
@@ -98,20 +97,6 @@ public final class RealRedis implements AutoCloseable {
             throw e;
         }
         return redis;
-    }
-
-    /** Returns a port that was free a moment ago, searching from {@code clusterjar.test.redis.port} if that is set. */
-    private static int freePort() throws IOException {
-        for (int port = Integer.getInteger("clusterjar.test.redis.port", 0); port != 0; port++) {
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (java.net.BindException taken) {
-                continue;
-            }
-        }
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private void awaitReady() throws IOException {

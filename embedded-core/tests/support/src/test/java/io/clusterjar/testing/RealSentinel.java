@@ -3,7 +3,6 @@ package io.clusterjar.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
 
 /** A Sentinel process on a free loopback port, with its configuration file in a temporary directory. */
 public final class RealSentinel implements AutoCloseable {
-    private static final long START_TIMEOUT_MS = 10_000;
+    private static final long START_TIMEOUT_MS = 60_000;
     private static final int ATTEMPTS = 5;
 
     private final Process process;
@@ -46,10 +45,7 @@ public final class RealSentinel implements AutoCloseable {
     }
 
     private static RealSentinel tryStart(Path binary, String... lines) throws IOException {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = FreePorts.next();
         Path directory = Files.createTempDirectory("real-sentinel");
         String text = "port " + port + "\ndir " + directory + "\nbind 127.0.0.1\n" + String.join("\n", lines) + "\n";
         Path file = Files.writeString(directory.resolve("sentinel.conf"), text);

@@ -2,6 +2,7 @@ package io.clusterjar.engine.cluster.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import java.io.DataInputStream;
@@ -39,7 +40,7 @@ class BusCodecLikeRedisTest {
 
     @Test
     void shouldEncodeHandshakePacketsLikeRedis() throws IOException {
-        int bus = freePort();
+        int bus = FreePorts.next();
         try (RealRedis redis = RealRedis.start("--cluster-enabled", "yes", "--cluster-port", Integer.toString(bus));
                 ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 RespClient client = redis.connect()) {
@@ -115,11 +116,5 @@ class BusCodecLikeRedisTest {
         packet.flags = NodeFlag.MASTER | NodeFlag.MYSELF;
         packet.messageFlags = BusPacket.EXT_DATA;
         return packet;
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -1,9 +1,8 @@
 package io.clusterjar.agent.database;
 
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.OptionalProgram;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -74,7 +73,7 @@ final class RealDatabase implements AutoCloseable {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         SQLException refused = null;
         for (int attempt = 0; attempt < PORT_ATTEMPTS && !process.isAlive(); attempt++) {
-            String port = freePort();
+            String port = Integer.toString(FreePorts.next());
             String url = urlPattern.replace("PORT", port);
             launch(program, options.replace("PORT", port));
             while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS) && System.nanoTime() - deadlineNs < 0) {
@@ -91,12 +90,6 @@ final class RealDatabase implements AutoCloseable {
             }
         }
         throw new IOException(program + " does not start:\n" + Files.readString(directory.resolve("log")), refused);
-    }
-
-    private static String freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return Integer.toString(socket.getLocalPort());
-        }
     }
 
     private void launch(Path program, String options) throws IOException {

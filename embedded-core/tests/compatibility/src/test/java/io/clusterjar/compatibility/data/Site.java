@@ -3,8 +3,8 @@ package io.clusterjar.compatibility.data;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.internal.options.EdgeHandles;
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,12 +27,6 @@ final class Site implements AutoCloseable {
     private static final int MACHINES = 3;
     private static final int SPARE = MACHINES;
     private static final int BUS_OFFSET = 10_000;
-    private static final int MAX_ATTEMPTS = 100;
-
-    /** The range of first ports. The bus ports stay below the ephemeral ports of common systems. */
-    private static final int MIN_PORT = 12_000;
-
-    private static final int MAX_PORT = 22_000;
 
     /** The client port and the bus port in {@code nodes.conf}, which its checksum does not cover. */
     private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:|@)\\d+");
@@ -151,21 +144,12 @@ final class Site implements AutoCloseable {
 
     private int reservePorts() throws IOException {
         InetAddress loopback = InetAddress.getByName("127.0.0.1");
-        for (int attempt = 1; ; attempt++) {
-            int first = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
-            try {
-                for (int port = first; port < first + (MACHINES + 1) * nodesPerMachine; port++) {
-                    reserved.put(port, new ServerSocket(port, 0, loopback));
-                    reserved.put(port + BUS_OFFSET, new ServerSocket(port + BUS_OFFSET, 0, loopback));
-                }
-                return first;
-            } catch (BindException inUse) {
-                releasePorts();
-                if (attempt == MAX_ATTEMPTS) {
-                    throw inUse;
-                }
-            }
+        int first = FreePorts.consecutive((MACHINES + 1) * nodesPerMachine);
+        for (int port = first; port < first + (MACHINES + 1) * nodesPerMachine; port++) {
+            reserved.put(port, new ServerSocket(port, 0, loopback));
+            reserved.put(port + BUS_OFFSET, new ServerSocket(port + BUS_OFFSET, 0, loopback));
         }
+        return first;
     }
 
     private void releasePorts() throws IOException {

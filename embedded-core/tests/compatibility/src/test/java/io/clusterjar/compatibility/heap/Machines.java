@@ -3,12 +3,12 @@ package io.clusterjar.compatibility.heap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.cli.Main;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +32,6 @@ final class Machines implements AutoCloseable {
     /** Up to three nodes, and HTTP. */
     private static final int PORTS_PER_MACHINE = 4;
 
-    private static final int BUS_OFFSET = 10_000;
     private static final int LOG_LINES = 25;
     private static final String NO_KEY = "+" + "0".repeat(40);
     private static final String COMMON_OPTIONS = "-XX:+ExitOnOutOfMemoryError"
@@ -44,7 +42,7 @@ final class Machines implements AutoCloseable {
     private final String machineOptions;
     private final String toolOptions;
     private final String flags;
-    private final int firstPort = findPorts();
+    private final int firstPort = FreePorts.consecutive(MAX_MACHINES * PORTS_PER_MACHINE);
     private final Map<Integer, Process> running = new TreeMap<>();
     private int nodesPerMachine = 1;
     private long machinePeakKb;
@@ -56,23 +54,6 @@ final class Machines implements AutoCloseable {
         this.machineOptions = machineOptions;
         this.toolOptions = toolOptions;
         this.flags = flags;
-    }
-
-    private static int findPorts() {
-        return new Random()
-                .ints(100, 14_000, 16_000)
-                .filter(first -> IntStream.range(first, first + MAX_MACHINES * PORTS_PER_MACHINE)
-                        .allMatch(port -> isFree(port) && isFree(port + BUS_OFFSET)))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException inUse) {
-            return false;
-        }
     }
 
     private int port(int machine) {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.client.JavaReplyDecoder;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,16 +31,10 @@ class AnnouncedLikeRedisTest {
     private static RespClient embeddedClient;
     private static RespClient realClient;
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     @BeforeAll
     static void startCluster() throws IOException {
         real = RealRedis.start(
-                RealServer.REDIS_7_2, "--cluster-enabled", "yes", "--cluster-port", Integer.toString(freePort()));
+                RealServer.REDIS_7_2, "--cluster-enabled", "yes", "--cluster-port", Integer.toString(FreePorts.next()));
         realClient = real.connect();
         cluster = EmbeddedCluster.builder()
                 .unformed(1)

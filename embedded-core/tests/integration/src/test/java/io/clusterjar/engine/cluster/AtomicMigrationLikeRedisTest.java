@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -290,10 +290,7 @@ class AtomicMigrationLikeRedisTest {
     }
 
     private Member startReal(RealServer server) throws IOException {
-        String busPort;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            busPort = Integer.toString(free.getLocalPort());
-        }
+        String busPort = Integer.toString(FreePorts.next());
         String options = "--cluster-enabled yes --cluster-require-full-coverage no --repl-diskless-sync-delay 0"
                 + " --cluster-port " + busPort;
         return new Member(

@@ -3,13 +3,13 @@ package io.clusterjar.engine.cluster;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RedisCli;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -138,10 +138,7 @@ final class MixedCluster implements AutoCloseable {
     private RealRedis startReal(RealServer server) throws IOException {
         BusTap tap = new BusTap();
         taps.add(tap);
-        int bus;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            bus = free.getLocalPort();
-        }
+        int bus = FreePorts.next();
         tap.forwardTo(bus);
         List<String> options = new ArrayList<>(List.of("--cluster-enabled", "yes", "--cluster-port", "" + bus));
         options.addAll(List.of("--cluster-announce-bus-port", "" + tap.port()));

@@ -3,15 +3,14 @@ package io.clusterjar.engine.cluster;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.RespReader;
 import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -25,17 +24,11 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Real server processes on the loopback interface. Their ports are more than a bus port offset below the ephemeral
- * range, so that no other socket gets the port of a killed node. Each instance reserves a block of ports, also against other JVMs, by listening on the
- * first one.
- */
+/** Real server processes on loopback. They have their own block of ports, so a killed node keeps its port. */
 final class RealScenarioNodes implements ScenarioNodes {
-    private static final int FIRST_PORT = 12_000;
-    private static final int LAST_PORT = 14_000;
-    private static final int BLOCK_PORTS = 1 + 2 * COUNT;
 
-    private final ServerSocket reservation = reservePorts();
+    private final FreePorts reservation = FreePorts.reserveBlock();
+    private final int firstPort = reservation.take(2 * COUNT);
     private final List<RealRedis> servers = new ArrayList<>();
     private final Map<Integer, RespClient> clients = new HashMap<>();
     private final List<Socket> sockets = new ArrayList<>();
@@ -55,35 +48,9 @@ final class RealScenarioNodes implements ScenarioNodes {
         }
     }
 
-    private static ServerSocket reservePorts() {
-        for (int first = FIRST_PORT; first < LAST_PORT; first += BLOCK_PORTS) {
-            try {
-                return reserveBlock(first);
-            } catch (BindException taken) {
-                continue;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        throw new IllegalStateException("No " + BLOCK_PORTS + " free ports from " + FIRST_PORT + " to " + LAST_PORT);
-    }
-
-    private static ServerSocket reserveBlock(int first) throws IOException {
-        ServerSocket reservation = new ServerSocket(first, 1, InetAddress.getLoopbackAddress());
-        try {
-            for (int port = first + 1; port < first + BLOCK_PORTS; port++) {
-                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
-            }
-            return reservation;
-        } catch (IOException e) {
-            reservation.close();
-            throw e;
-        }
-    }
-
     @Override
     public Address address(int node) {
-        return new Address("127.0.0.1", reservation.getLocalPort() + 1 + node);
+        return new Address("127.0.0.1", firstPort + node);
     }
 
     @Override

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -52,7 +51,7 @@ class VersionFailoverTest {
                         "--cluster-enabled",
                         "yes",
                         "--cluster-port",
-                        freePort(),
+                        Integer.toString(FreePorts.next()),
                         "--enable-debug-command",
                         "yes",
                         "--repl-diskless-sync-delay",
@@ -79,12 +78,6 @@ class VersionFailoverTest {
             await(cluster, real, "sync_full:1", "INFO", "stats");
             failOver(cluster, real, embedded);
             assertThat(VersionedData.describe(embedded)).isEqualTo(expected);
-        }
-    }
-
-    private static String freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "" + free.getLocalPort();
         }
     }
 

@@ -18,10 +18,10 @@ import io.clusterjar.engine.sentinel.monitor.SentinelTimings;
 import io.clusterjar.engine.sentinel.monitor.SentinelTrace;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,9 +131,7 @@ class SentinelAccessTest {
         config.set("tls-key-file", ring.serverKeyFile().toString());
         config.set("tls-ca-cert-file", ring.authorityFile().toString());
         config.set("tls-replication", "yes");
-        try (ServerSocket free = new ServerSocket(0)) {
-            config.set("tls-port", Integer.toString(free.getLocalPort()));
-        }
+        config.set("tls-port", Integer.toString(FreePorts.next()));
         try (FakeServers servers = new FakeServers()) {
             FakeServer master = servers.add("master");
             servers.add(ports -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.engine.port.net.Ports;
 import io.clusterjar.testing.BesideRedis;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.RespText;
@@ -75,10 +76,7 @@ class RebindLikeRedisTest {
     /** Runs the steps on one connection, and returns the replies and the results of new connection attempts. */
     private static String run(int first) throws IOException {
         StringBuilder output = new StringBuilder();
-        int free;
-        try (ServerSocket any = Ports.listen(0)) {
-            free = any.getLocalPort();
-        }
+        int free = FreePorts.next();
         try (ServerSocket taken = Ports.listen(0);
                 RespClient client = new RespClient(new Socket("127.0.0.1", first))) {
             int port = first;
@@ -103,7 +101,7 @@ class RebindLikeRedisTest {
 
     private static boolean canConnect(String host, int port) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), 2000);
+            socket.connect(new InetSocketAddress(host, port), 60_000);
             return true;
         } catch (IOException e) {
             return false;

@@ -3,10 +3,9 @@ package io.clusterjar.runtime.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
@@ -37,10 +36,7 @@ class CredentialsLikeRedisTest {
                         ""
                                 + Files.writeString(
                                         directory.resolve("ca.crt"), intermediatePem + Pem.text(root.certificate())));
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.next();
         List<String> options = new ArrayList<>(List.of("--tls-port", "" + port));
         var builder = EmbeddedRedis.builder().tls();
         for (int i = 0; i < files.size(); i += 2) {

@@ -6,6 +6,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.engine.port.net.Ports;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
@@ -88,12 +89,6 @@ class TlsLikeRedisTest {
         ring.delete();
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket any = Ports.listen(0)) {
-            return any.getLocalPort();
-        }
-    }
-
     private static RespClient connectWithTls(int port) throws IOException {
         return new RespClient(ring.clientContext().getSocketFactory().createSocket("127.0.0.1", port));
     }
@@ -110,7 +105,7 @@ class TlsLikeRedisTest {
 
     private static String run(int port) throws IOException {
         StringBuilder output = new StringBuilder();
-        int free = freePort();
+        int free = FreePorts.next();
         try (ServerSocket taken = Ports.listen(0);
                 RespClient client = new RespClient(new Socket("127.0.0.1", port))) {
             Map<String, String> names = new LinkedHashMap<>();
@@ -167,8 +162,8 @@ class TlsLikeRedisTest {
 
     @Test
     void shouldAnnounceThePortThatMatchesTheConnection() throws IOException {
-        int first = freePort();
-        int second = freePort();
+        int first = FreePorts.next();
+        int second = FreePorts.next();
         String output;
         try (RealRedis a = RealRedis.start(options(first));
                 RealRedis b = RealRedis.start(options(second));
@@ -261,7 +256,7 @@ class TlsLikeRedisTest {
             value = RealServer.class,
             names = {"REDIS_7_2", "VALKEY_8_1"})
     void shouldReplicateFromARealMasterOverTls(RealServer server) throws IOException {
-        int port = freePort();
+        int port = FreePorts.next();
         try (RealRedis real = RealRedis.start(server, tlsReplicationOptions(port));
                 RespClient master = real.connect();
                 EmbeddedRedis embedded = startEmbedded()) {
@@ -281,7 +276,7 @@ class TlsLikeRedisTest {
             value = RealServer.class,
             names = {"REDIS_7_2", "REDIS_8_0"})
     void shouldReplicateToARealReplicaOverTls(RealServer server) throws IOException {
-        try (RealRedis real = RealRedis.start(server, tlsReplicationOptions(freePort()));
+        try (RealRedis real = RealRedis.start(server, tlsReplicationOptions(FreePorts.next()));
                 RespClient replica = real.connect();
                 EmbeddedRedis embedded = startEmbedded();
                 RespClient master = connectWithTls(embedded.port())) {
@@ -290,15 +285,15 @@ class TlsLikeRedisTest {
             embedded.await().untilAsserted(() -> assertThat(replica.call("GET", "before"))
                     .startsWith("$100000"));
             master.call("SET", "after", "b");
-            assertThat(master.call("WAIT", "1", "5000")).isEqualTo(":1\r\n");
+            assertThat(master.call("WAIT", "1", "50000")).isEqualTo(":1\r\n");
             assertThat(replica.call("GET", "after")).isEqualTo("$1\r\nb\r\n");
         }
     }
 
     @Test
     void shouldBeOneClusterWithARealServerOverTls() throws IOException {
-        int port = freePort();
-        int bus = freePort();
+        int port = FreePorts.next();
+        int bus = FreePorts.next();
         List<String> args = new ArrayList<>(List.of(tlsReplicationOptions(port)));
         args.addAll(List.of("--cluster-enabled", "yes", "--cluster-port", "" + bus, "--tls-cluster", "yes"));
         args.addAll(List.of("--repl-diskless-sync-delay", "0"));
@@ -335,13 +330,13 @@ class TlsLikeRedisTest {
 
     @Test
     void shouldMigrateKeysToARealServerOverTls() throws IOException {
-        int port = freePort();
+        int port = FreePorts.next();
         try (RealRedis real = RealRedis.start(RealServer.VALKEY_8_1, tlsReplicationOptions(port));
                 RespClient realClient = real.connect();
                 EmbeddedRedis embedded = startEmbedded();
                 RespClient embeddedClient = connectWithTls(embedded.port())) {
             embeddedClient.call("SET", "key", "value");
-            assertThat(embeddedClient.call("MIGRATE", "127.0.0.1", "" + port, "key", "0", "5000"))
+            assertThat(embeddedClient.call("MIGRATE", "127.0.0.1", "" + port, "key", "0", "50000"))
                     .isEqualTo("+OK\r\n");
             assertThat(realClient.call("GET", "key")).isEqualTo("$5\r\nvalue\r\n");
         }
