@@ -86,7 +86,9 @@ abstract class ClusterClientScenarios {
     @Test
     void shouldUseTheExpectedClientVersion() {
         String expected = System.getProperty("clusterjar.test." + artifact());
-        Assumptions.assumeTrue(expected != null, "skipped: nobody says which version is meant");
+        if (!"required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
+            Assumptions.assumeTrue(expected != null, "only Maven sets the expected version");
+        }
         CodeSource source = clientType().getProtectionDomain().getCodeSource();
         assertThat(source.getLocation().getPath()).endsWith("/" + artifact() + "-" + expected + ".jar");
     }

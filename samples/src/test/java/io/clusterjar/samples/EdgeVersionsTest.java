@@ -123,9 +123,8 @@ class EdgeVersionsTest {
 
     /** Returns a program that {@code .ci/real-servers} installs. Skips the test if it is missing and not required. */
     private static Path require(String program) {
-        String root = System.getenv()
-                .getOrDefault(
-                        "CLUSTERJAR_REAL_SERVERS", System.getProperty("user.home") + "/.cache/clusterjar/real-servers");
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        String root = System.getenv().getOrDefault("CLUSTERJAR_REAL_SERVERS", home + "/.cache/clusterjar/real-servers");
         Path binary = Path.of(root, "bin", program);
         if (!"required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
             Assumptions.assumeTrue(Files.isExecutable(binary), program + " is not installed");

@@ -101,7 +101,7 @@ class SpringStartTest {
 
     @Test
     void shouldServeHttpIfTomcatIsPresent() {
-        assumeTrue(ClassUtils.isPresent("org.apache.catalina.Server", null));
+        assumeTrue(ClassUtils.isPresent("org.apache.catalina.Server", null), "this class path has no Tomcat");
         Simulation simulation = standalone(KIOSK.webServer(true).scenario(MissingPage.class));
 
         SeedResult result = simulation.runSeed(1);

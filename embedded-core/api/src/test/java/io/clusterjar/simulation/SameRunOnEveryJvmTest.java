@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.testing.Jdks;
 import io.clusterjar.testing.OtherJvm;
+import io.clusterjar.testing.Precondition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +54,7 @@ class SameRunOnEveryJvmTest {
     @Test
     void shouldRunTheSameOnOtherJdks() throws Exception {
         List<Path> others = Jdks.others();
-        Assumptions.assumeFalse(others.isEmpty(), "skipped: no other JDK from 17 on in " + Jdks.INSTALLED);
+        Precondition.require(!others.isEmpty(), "no other JDK from 17 on is in " + Jdks.INSTALLED + " or JAVA_HOME_*");
         List<String> here = TraceHashes.lines(SEEDS);
         for (Path other : others) {
             assertThat(hashesInNewJvm(other.toString(), SEEDS)).as("%s", other).isEqualTo(here);

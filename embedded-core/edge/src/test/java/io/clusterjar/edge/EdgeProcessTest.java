@@ -2,10 +2,10 @@ package io.clusterjar.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.testing.OtherJvm;
+import io.clusterjar.testing.Precondition;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +102,7 @@ class EdgeProcessTest {
             assertThatThrownBy(() -> EdgeRedis.builder(directory).start())
                     .hasMessageContaining("in use by another process");
 
-            assumeTrue(process.supportsNormalTermination(), "needs SIGTERM");
+            Precondition.require(process.supportsNormalTermination(), "needs SIGTERM");
             process.destroy();
             process.waitFor();
         } finally {

@@ -82,7 +82,7 @@ class LettuceUserTimeoutTest {
 
     @Test
     void shouldApplyTheOptionWhenACustomizerSetsIt() {
-        assumeTrue(HAS_EPOLL);
+        assumeTrue(HAS_EPOLL, "this version of Lettuce does not include epoll");
         assertThat(play("customizer")).contains("closed at 12s");
     }
 

@@ -3,7 +3,6 @@ package io.clusterjar.api.builder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.DeploymentSpec;
@@ -14,6 +13,7 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.EmbeddedSentinelBuilder;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.testing.Precondition;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -58,7 +58,9 @@ class ConfigFileTest {
     void shouldStartWhenTheFilesAreThoseOfTheInstalledPackages() {
         Path redisConf = Path.of("/etc/redis/redis.conf");
         Path sentinelConf = Path.of("/etc/redis/sentinel.conf");
-        assumeTrue(Files.isReadable(redisConf) && Files.isReadable(sentinelConf));
+        Precondition.require(
+                Files.isReadable(redisConf) && Files.isReadable(sentinelConf),
+                "the files in /etc/redis are not readable");
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                         .replicas(1)
                         .configFile(redisConf)

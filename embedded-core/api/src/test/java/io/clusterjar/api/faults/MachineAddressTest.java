@@ -2,7 +2,6 @@ package io.clusterjar.api.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
@@ -14,6 +13,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
+import io.clusterjar.testing.Precondition;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.net.Socket;
@@ -62,7 +62,7 @@ class MachineAddressTest {
 
     @Test
     void shouldListenOnTheNewHostWhenSocketsAreReal() throws IOException {
-        assumeTrue(SourceAddresses.isLocal("127.0.0.2"), "this machine has only one loopback address");
+        Precondition.require(SourceAddresses.isLocal("127.0.0.2"), "this machine has only one loopback address");
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             int port = redis.node(0).port();
 

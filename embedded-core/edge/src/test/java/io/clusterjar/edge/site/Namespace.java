@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.testing.OptionalProgram;
+import io.clusterjar.testing.Precondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class Namespace implements AutoCloseable {
                 .redirectErrorStream(true)
                 .start();
         String greeting = holder.inputReader(UTF_8).readLine();
-        assumeTrue("ready".equals(greeting), "network namespaces need root: " + greeting);
+        Precondition.require("ready".equals(greeting), "network namespaces need root: " + greeting);
     }
 
     long pid() {

@@ -2,11 +2,11 @@ package io.clusterjar.runtime.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.engine.port.net.TlsSettings.KeyFiles;
 import io.clusterjar.runtime.tls.RenewableContexts.Renewal;
+import io.clusterjar.testing.Precondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +105,8 @@ class RenewableContextsTest {
 
     @Test
     void shouldFollowASwappedLinkAsInAKubernetesSecret() throws Exception {
-        assumeTrue(directory.getFileSystem().supportedFileAttributeViews().contains("posix"));
+        Precondition.require(
+                directory.getFileSystem().supportedFileAttributeViews().contains("posix"), "needs a POSIX file system");
         write(file("first"), issue());
         Files.createSymbolicLink(file("..data"), Path.of("first"));
         for (String name : List.of("crt", "key", "ca")) {

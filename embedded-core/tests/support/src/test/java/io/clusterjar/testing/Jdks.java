@@ -5,11 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The installed JDKs of version 17 or later. */
 public final class Jdks {
-    /** The directory that is searched. */
+    /** The directory that is searched, in addition to the variables {@code JAVA_HOME_*}. */
     public static final Path INSTALLED = Path.of("/usr/lib/jvm");
 
     private Jdks() {}
@@ -23,18 +25,24 @@ public final class Jdks {
 
     /** Returns the homes of JDKs with another feature version. */
     public static List<Path> others() throws IOException {
-        if (!Files.isDirectory(INSTALLED)) {
-            return List.of();
+        Set<Path> candidates = new TreeSet<>();
+        if (Files.isDirectory(INSTALLED)) {
+            try (Stream<Path> entries = Files.list(INSTALLED)) {
+                entries.forEach(candidates::add);
+            }
         }
+        System.getenv().forEach((name, value) -> {
+            if (name.startsWith("JAVA_HOME_")) { // set by GitHub's setup-java
+                candidates.add(Path.of(value));
+            }
+        });
         List<Path> homes = new ArrayList<>();
-        try (Stream<Path> entries = Files.list(INSTALLED)) {
-            for (Path home : entries.sorted().toList()) {
-                Path release = home.resolve("release");
-                if (Files.isExecutable(home.resolve("bin/java")) && Files.exists(release)) {
-                    int feature = feature(Files.readString(release));
-                    if (feature >= 17 && feature != Runtime.version().feature()) {
-                        homes.add(home);
-                    }
+        for (Path home : candidates) {
+            Path release = home.resolve("release");
+            if (Files.isExecutable(home.resolve("bin/java")) && Files.exists(release)) {
+                int feature = feature(Files.readString(release));
+                if (feature >= 17 && feature != Runtime.version().feature()) {
+                    homes.add(home);
                 }
             }
         }

@@ -33,8 +33,6 @@ public enum OptionalProgram {
     NPM(File.separatorChar == '\\' ? "npm.cmd" : "npm"),
     BROWSER("chromium", "chromium-browser", "google-chrome", "chrome");
 
-    private static final boolean REQUIRED = "required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"));
-
     private final List<String> names;
 
     OptionalProgram(String... names) {
@@ -51,7 +49,7 @@ public enum OptionalProgram {
 
     static Path require(String title, Optional<Path> executable) {
         String reason = title + " is not installed";
-        if (executable.isEmpty() && REQUIRED) {
+        if (executable.isEmpty() && Precondition.REQUIRED) {
             throw new AssertionError(reason + ", but CLUSTERJAR_TEST_SERVERS=required. Run .ci/install-programs.");
         }
         Assumptions.assumeTrue(executable.isPresent(), reason);

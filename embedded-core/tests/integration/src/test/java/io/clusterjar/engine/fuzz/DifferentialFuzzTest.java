@@ -68,7 +68,7 @@ class DifferentialFuzzTest {
     @ParameterizedTest
     @MethodSource("groups")
     void shouldReplyAsRedisWhenRequestsAreRandom(String name) {
-        assumeTrue(isSelected(SERVERS, redis.server().name()));
+        assumeTrue(isSelected(SERVERS, redis.server().name()), "this server is not selected");
         assumeTrue(
                 redis.server() != RealServer.REDIS_7_0 || !name.equals("references"),
                 "Redis 7.0 has no reference policies, and propagates the consumers of NOACK reads differently");

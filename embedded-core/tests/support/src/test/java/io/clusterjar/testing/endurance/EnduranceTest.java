@@ -1,8 +1,8 @@
 package io.clusterjar.testing.endurance;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.clusterjar.testing.Precondition;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +26,8 @@ class EnduranceTest {
     @ParameterizedTest
     @EnumSource
     void shouldFailWhenEachAttemptLeaks(Resource resource, @TempDir Path directory) throws Exception {
-        assumeTrue(Usage.measure(directory, 0).amounts().containsKey(resource));
+        Precondition.require(
+                Usage.measure(directory, 0).amounts().containsKey(resource), "this JVM cannot measure " + resource);
         boolean onHeap = resource == Resource.LIVE_OBJECTS || resource == Resource.LIVE_BYTES;
         Endurance check = new Endurance(directory)
                 .firstRound(onHeap ? 1000 : resource == Resource.THREADS ? 20 : 50)

@@ -1,8 +1,7 @@
 package io.clusterjar.testing.endurance;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.clusterjar.testing.Precondition;
 import java.io.File;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -52,7 +51,7 @@ record Usage(Map<Resource, Long> amounts, String histogram) {
     private static String collectAndCount() throws JMException {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         ObjectName commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
-        assumeTrue(server.isRegistered(commands), "this JVM has no class histogram");
+        Precondition.require(server.isRegistered(commands), "this JVM has no class histogram");
         String[] signature = {String[].class.getName()};
         return (String) server.invoke(commands, "gcClassHistogram", new Object[] {new String[0]}, signature);
     }

@@ -83,7 +83,7 @@ class FieldExpiryLikeRedisTest {
 
     @Test
     void shouldHaveSameEffectsWhenFieldsAreReadOrSetWithTtl() {
-        assumeTrue(redis.server() != RealServer.REDIS_7_4);
+        assumeTrue(redis.server() != RealServer.REDIS_7_4, "Redis 7.4 lacks these commands");
         compare("""
                 @; hgetex h exat 4000000000 fields 3 a z b; hgetex h persist fields 3 a z c
                 hgetex h pxat 1 fields 2 a z; hgetex h ex 0 fields 2 b c; @; hgetdel h fields 3 a z a
@@ -99,7 +99,7 @@ class FieldExpiryLikeRedisTest {
 
     @Test
     void shouldNameFieldsWhenSubkeyEventsAreEnabled() {
-        assumeTrue(redis.server() == RealServer.REDIS_8_8);
+        assumeTrue(redis.server() == RealServer.REDIS_8_8, "applies only to Redis 8.8");
         compare("""
                 config set notify-keyspace-events KEhgSTIV; hset h a 1 bb 2 a 3; hsetnx h d 1; hincrby h d 1
                 hdel h d z; hexpireat h 4000000000 fields 2 a z; hpersist h fields 2 a bb; hset "x\\ny" f 1
