@@ -39,7 +39,7 @@ class ConnectionUriTest {
     @Test
     void shouldAuthenticateJedisAndLettuceWithAnyPassword() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().password(PASSWORD).start();
-                Jedis jedis = new Jedis(URI.create(redis.uri()));
+                Jedis jedis = new Jedis(URI.create(redis.uri()), 60_000);
                 RedisClient lettuce = RedisClient.create(redis.uri())) {
             jedis.set("a", "1");
 

@@ -64,7 +64,7 @@ abstract class LettuceScenarios extends ClusterClientScenarios {
         try {
             return new LettuceClient(client, client.connect());
         } catch (RuntimeException e) {
-            client.shutdown(Duration.ZERO, Duration.ofSeconds(1));
+            client.shutdown(Duration.ZERO, Duration.ofMinutes(1));
             throw e;
         }
     }
@@ -100,7 +100,7 @@ abstract class LettuceScenarios extends ClusterClientScenarios {
         @Override
         public void close() {
             connection.close();
-            client.shutdown(Duration.ZERO, Duration.ofSeconds(1));
+            client.shutdown(Duration.ZERO, Duration.ofMinutes(1));
         }
     }
 }

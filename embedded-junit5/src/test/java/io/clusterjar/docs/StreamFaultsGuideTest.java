@@ -38,8 +38,9 @@ class StreamFaultsGuideTest {
     @Tag("slow")
     @Test
     void shouldTimeOutWhenTheConnectionWasIdle(EmbeddedCluster cluster, @Master("cart:42") ClusterNode master) {
-        try (Jedis pooled = new Jedis(master.host(), master.port(), 1_000)) {
+        try (Jedis pooled = new Jedis(master.host(), master.port(), 60_000)) {
             pooled.ping();
+            pooled.getConnection().setSoTimeout(1_000);
             cluster.network().repliesToClients().dropIdle(Duration.ofSeconds(60));
             cluster.clock().advance(Duration.ofSeconds(61));
             assertThrows(JedisConnectionException.class, pooled::ping); // read timed out

@@ -42,8 +42,11 @@ class AclUserWithClientsTest {
     @Test
     void shouldKeepTheUserAfterFailoverWithJedis(EmbeddedCluster cluster) {
         ClusterNode node = cluster.node(1);
-        var settings =
-                DefaultJedisClientConfig.builder().user(USER).password(PASSWORD).build();
+        var settings = DefaultJedisClientConfig.builder()
+                .timeoutMillis(60_000)
+                .user(USER)
+                .password(PASSWORD)
+                .build();
         try (JedisCluster jedis = new JedisCluster(Set.of(new HostAndPort(node.host(), node.port())), settings)) {
             jedis.set("app:k", "before");
             failOver(cluster);

@@ -35,7 +35,7 @@ class ExtensionIsolationTest {
     @RedisStandalone
     static class OwnArguments {
         static List<Arguments> clients(EmbeddedRedis redis) {
-            Jedis own = new Jedis(redis.node(0).host(), redis.port());
+            Jedis own = new Jedis(redis.node(0).host(), redis.port(), 60_000);
             own.clientSetname("own");
             return List.of(Arguments.of("own", own));
         }

@@ -51,7 +51,7 @@ class ParallelTest {
         MAX_RUNNING.accumulateAndGet(RUNNING.incrementAndGet(), Math::max);
         assertThat(redis.initialMaster().execute("INCR", "a")).isEqualTo(1L);
         rendezvous.countDown();
-        rendezvous.await(5, TimeUnit.SECONDS);
+        rendezvous.await(60, TimeUnit.SECONDS);
         assertThat(redis.initialMaster().execute("INCR", "a")).isEqualTo(2L);
         RUNNING.decrementAndGet();
     }

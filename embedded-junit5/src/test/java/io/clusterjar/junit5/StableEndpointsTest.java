@@ -69,9 +69,9 @@ class StableEndpointsTest {
                 .toList();
     }
 
-    private static void open(StableEndpoint endpoint) throws IOException {
+    private static void open(StableEndpoint endpoint, int timeoutMs) throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), 100);
+            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), timeoutMs);
         }
     }
 
@@ -128,24 +128,24 @@ class StableEndpointsTest {
             StableEndpoint primary = redis.primaryEndpoint();
             ClusterNode master = redis.node(0);
             try (Fault crash = master.crash()) {
-                assertThatThrownBy(() -> open(primary)).isInstanceOf(ConnectException.class);
+                assertThatThrownBy(() -> open(primary, 60_000)).isInstanceOf(ConnectException.class);
             }
             try (Fault outage = master.crash(CrashMode.POWER_LOSS)) {
-                assertThatThrownBy(() -> open(primary)).isInstanceOf(SocketTimeoutException.class);
+                assertThatThrownBy(() -> open(primary, 100)).isInstanceOf(SocketTimeoutException.class);
             }
             try (Fault cut = redis.network().isolate(master)) {
-                assertThatThrownBy(() -> open(primary)).isInstanceOf(SocketTimeoutException.class);
+                assertThatThrownBy(() -> open(primary, 100)).isInstanceOf(SocketTimeoutException.class);
             }
             try (Fault cut = redis.network().isolate(master, Cut.RESET)) {
                 assertThatThrownBy(() -> reached(primary, 1)).isInstanceOf(JedisConnectionException.class);
             }
             try (Fault pause = master.pause()) {
-                open(primary);
+                open(primary, 60_000);
             }
             assertThat(reached(primary, 1)).containsExactly(master.port());
 
             redis.close();
-            assertThatThrownBy(() -> open(primary)).isInstanceOf(ConnectException.class);
+            assertThatThrownBy(() -> open(primary, 60_000)).isInstanceOf(ConnectException.class);
         }
     }
 

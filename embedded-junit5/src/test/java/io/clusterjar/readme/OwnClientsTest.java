@@ -75,7 +75,7 @@ class OwnClientsTest {
 
     private static void survives(
             EmbeddedCluster cluster, ClusterNode master, Consumer<String> write, Supplier<String> read) {
-        write.accept("book");
+        cluster.await().untilAsserted(() -> write.accept("book"));
         cluster.await().replicated();
 
         master.crash();

@@ -86,7 +86,8 @@ class EdgeApplicationTest {
 
             SimpleMeterRegistry registry = new SimpleMeterRegistry();
             context.getBean("clusterjarEdgeMeters", MeterBinder.class).bindTo(registry);
-            await().until(() -> registry.get("clusterjar.keys").gauge().value() == 1);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> registry.get("clusterjar.keys").gauge().value() == 1);
         }
         try (ConfigurableApplicationContext context = run(Application.PREFIX + "client-type=jedis")) {
             assertThat(context.getBean(StringRedisTemplate.class).opsForValue().get("cart:42"))

@@ -81,7 +81,8 @@ abstract class SpringDataCases {
     @Test
     void shouldRecomputeAPriceWhenItsCacheEntryExpires() {
         String first = prices.of("book");
-        Awaitility.await().until(() -> redis.hasKey("prices::book")); // Lettuce may write to the cache asynchronously
+        // Lettuce may write to the cache asynchronously.
+        Awaitility.await().atMost(Duration.ofSeconds(TIMEOUT_SECONDS)).until(() -> redis.hasKey("prices::book"));
         assertThat(prices.of("book")).isEqualTo(first);
 
         clock.advance(ShopApplication.PRICE_TTL);

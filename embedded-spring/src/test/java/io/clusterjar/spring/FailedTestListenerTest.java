@@ -37,7 +37,7 @@ class FailedTestListenerTest {
 
     @SpringBootTest(
             classes = SampleApplication.class,
-            properties = {"spring.data.redis.timeout=1s", REFRESH + "=true"})
+            properties = {"spring.data.redis.timeout=60s", REFRESH + "=true"})
     @EmbeddedRedisCluster(replicas = 1)
     @DirtiesContext
     static class Prepared extends Case {}

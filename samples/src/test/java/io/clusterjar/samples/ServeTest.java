@@ -114,6 +114,8 @@ class ServeTest {
                     .contains("127.0.0.1:" + (port + 2) + "  twemproxy-1\n")
                     .contains("redis-cli -p " + (port + 2) + "\n");
             try (Jedis jedis = new Jedis("127.0.0.1", port + 2)) {
+                jedis.getConnection().connect();
+                jedis.getConnection().setSoTimeout(TIMEOUT_MS);
                 assertThat(jedis.mset("a", "1", "b", "2", "c", "3")).isEqualTo("OK");
                 assertThat(jedis.mget("a", "b", "c")).containsExactly("1", "2", "3");
             }

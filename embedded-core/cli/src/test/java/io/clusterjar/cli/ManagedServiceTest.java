@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -53,7 +54,9 @@ class ManagedServiceTest {
     void shouldRejectWritesUntilTheConnectionClosesWhenItsMasterIsReplaced(String option, int rejected)
             throws Exception {
         try (Invocation up = run(STANDALONE + "--managed-failover 10s " + option);
-                Jedis jedis = new Jedis(endpoint(up.awaitJson(), "primary"))) {
+                Jedis jedis = new Jedis(
+                        endpoint(up.awaitJson(), "primary"),
+                        DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())) {
             jedis.set("cart:42", "book");
 
             run("failover").succeeds();
@@ -100,7 +103,9 @@ class ManagedServiceTest {
     }
 
     private static Object role(HostAndPort address) {
-        try (Jedis jedis = new Jedis(address)) {
+        try (Jedis jedis = new Jedis(
+                address,
+                DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())) {
             return jedis.role().get(0);
         }
     }

@@ -61,7 +61,7 @@ class UpCommandTest {
                             "fault 1 ends")
                     .containsOnlyOnce("marks node-1 as FAIL")
                     .doesNotContain("started on", "configEpoch", "auth-req");
-            try (Jedis promoted = new Jedis("127.0.0.1", port(address(ready, 3)))) {
+            try (Jedis promoted = new Jedis("127.0.0.1", port(address(ready, 3)), 60_000)) {
                 assertThat(promoted.info("replication")).contains("role:master");
                 assertThat(promoted.configGet("cluster-node-timeout")).containsValue("2000");
             }
@@ -89,7 +89,7 @@ class UpCommandTest {
                         "--initial-data=" + data,
                         "--config=hz=20",
                         "--config=timeout=99");
-                Jedis jedis = new Jedis("127.0.0.1", port(address(up.awaitJson(), 0)))) {
+                Jedis jedis = new Jedis("127.0.0.1", port(address(up.awaitJson(), 0)), 60_000)) {
             jedis.auth("shop", "pw");
 
             assertThat(jedis.get("cart:42")).isEqualTo("book");
@@ -113,7 +113,7 @@ class UpCommandTest {
                             "Master orders: +redis-cli -p " + port(address(up.awaitJson(), 0)) + " --askpass\n")
                     .containsPattern(
                             "Sentinel: +redis-cli -p " + port(sentinels.path(0).asText()) + "\n");
-            try (Jedis jedis = new Jedis("127.0.0.1", port(sentinels.path(0).asText()))) {
+            try (Jedis jedis = new Jedis("127.0.0.1", port(sentinels.path(0).asText()), 60_000)) {
                 assertThat(jedis.sentinelMaster("orders")).containsEntry("down-after-milliseconds", "3000");
             }
             assertThat(run("status").succeeds())
@@ -147,7 +147,7 @@ class UpCommandTest {
         List<String> ids = new ArrayList<>();
         for (String seed : List.of("7", "7", "8")) {
             try (Invocation up = up("--json", "--masters=1", "--replicas=0", "--seed", seed);
-                    Jedis jedis = new Jedis("127.0.0.1", port(address(up.awaitJson(), 0)))) {
+                    Jedis jedis = new Jedis("127.0.0.1", port(address(up.awaitJson(), 0)), 60_000)) {
                 ids.add(jedis.clusterMyId());
             }
         }
@@ -288,7 +288,7 @@ class UpCommandTest {
                 """);
         try (Invocation up = up("--json", "--replicas=0", "--predixy=" + config)) {
             int port = port(up.awaitJson().path("proxyAddresses").path(0).asText());
-            try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+            try (Jedis jedis = new Jedis("127.0.0.1", port, 60_000)) {
                 assertThat(List.of(jedis.set("a", "1"), jedis.set("b", "2"))).containsOnly("OK");
             }
             assertThat(up.err()).contains("redis-cli -p " + port);

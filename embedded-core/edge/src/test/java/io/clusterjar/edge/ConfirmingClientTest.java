@@ -43,9 +43,10 @@ class ConfirmingClientTest {
 
             ClusterNode master = site.deployment().masterOf("k");
             int home = master.index() / 3;
-            EdgeClient cutOff = clients.get(home).withTimeout(Duration.ofMillis(100));
+            EdgeClient cutOff = clients.get(home);
+            EdgeClient hasty = cutOff.withTimeout(Duration.ofMillis(100));
             try (Fault unused = site.deployment().network().isolate(site.nodes(home))) {
-                assertThatThrownBy(() -> cutOff.incr("k")).isInstanceOf(UnconfirmedWriteException.class);
+                assertThat(SentWrite.failureOf(() -> hasty.incr("k"))).isInstanceOf(UnconfirmedWriteException.class);
                 assertThatThrownBy(() -> cutOff.execute("SET", "k")).isInstanceOf(RedisErrorException.class);
             }
         }

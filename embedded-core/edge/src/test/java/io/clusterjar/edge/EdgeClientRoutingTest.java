@@ -222,10 +222,7 @@ class EdgeClientRoutingTest {
     void shouldFollowRedirectToTlsPortWhenClusterUsesTls() {
         try (EmbeddedCluster secure = EmbeddedCluster.builder().masters(3).tls().start();
                 SessionPool sessions = new SessionPool("m", List.of(Handles.server(secure.masterOf(LOCAL))))) {
-            assertThat(new EdgeClient(sessions)
-                            .withTimeout(Duration.ofSeconds(5))
-                            .incr(REMOTE))
-                    .isEqualTo(1);
+            assertThat(new EdgeClient(sessions).incr(REMOTE)).isEqualTo(1);
         }
     }
 }

@@ -37,7 +37,7 @@ class EdgeRedisTest {
     @Test
     void shouldUseProductionDefaultsWhenNothingIsSet() {
         try (EdgeRedis edge = EdgeRedis.builder(directory).start();
-                Jedis jedis = new Jedis("127.0.0.1", edge.port())) {
+                Jedis jedis = new Jedis("127.0.0.1", edge.port(), 60_000)) {
             assertThat(jedis.configGet("appendonly", "bind"))
                     .isEqualTo(Map.of("appendonly", "yes", "bind", "127.0.0.1"));
             assertThatThrownBy(() -> edge.client().execute("DEBUG", "JMAP"))

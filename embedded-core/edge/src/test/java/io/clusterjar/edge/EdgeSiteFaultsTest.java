@@ -2,12 +2,12 @@ package io.clusterjar.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.Fault;
 import io.clusterjar.RedisModule;
 import io.clusterjar.internal.process.SourceAddresses;
 import io.clusterjar.simulation.plan.FaultSpec;
+import io.clusterjar.testing.Precondition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ class EdgeSiteFaultsTest {
             EdgeClient client = site.machine(0).client().waitingForMajority().withTimeout(Duration.ofSeconds(1));
             inject(site, "partition node-1,node-2 rest planes=replication");
 
-            assertThatThrownBy(() -> client.execute("FT.SUGADD", "b", "word", "1"))
+            assertThat(SentWrite.failureOf(() -> client.execute("FT.SUGADD", "b", "word", "1")))
                     .isInstanceOf(UnconfirmedWriteException.class);
         }
     }
@@ -115,7 +115,7 @@ class EdgeSiteFaultsTest {
 
     @Test
     void shouldFindAMachineByItsNameWhenItsHostChanges() {
-        assumeTrue(SourceAddresses.isLocal("127.0.0.2"), "this machine has only one loopback address");
+        Precondition.require(SourceAddresses.isLocal("127.0.0.2"), "this machine has only one loopback address");
         try (EdgeSite site = start()) {
             site.machine(0).client().waitingForMajority().set("stock", "7");
 

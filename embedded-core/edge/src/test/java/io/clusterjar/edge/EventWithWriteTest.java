@@ -260,7 +260,7 @@ class EventWithWriteTest {
     @Test
     void shouldRefuseTheEventOfAUserWhoMayNotWriteTheOutbox() {
         try (EdgeRedis edge = offline().start();
-                Jedis jedis = new Jedis("127.0.0.1", edge.port())) {
+                Jedis jedis = new Jedis("127.0.0.1", edge.port(), 60_000)) {
             edge.client().execute("ACL", "SETUSER", "till", "on", ">secret", "~stock*", "+@all");
             jedis.auth("till", "secret");
 

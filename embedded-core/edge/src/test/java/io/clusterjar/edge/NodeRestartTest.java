@@ -69,7 +69,7 @@ class NodeRestartTest {
         Files.delete(blocked);
 
         assertRestarts();
-        try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+        try (Jedis jedis = new Jedis("127.0.0.1", port, 60_000)) {
             assertThat(jedis.get("acknowledged")).isEqualTo("2");
         }
     }

@@ -119,7 +119,7 @@ class WholeSiteCommandsTest {
         site.deployment()
                 .inject(FaultSpec.parse(
                         "partition " + site.deployment().masterOf("a").name() + " rest planes=replication"));
-        EdgeClient confirming = client.waitingForMajority().withTimeout(Duration.ofSeconds(3));
+        EdgeClient confirming = client.waitingForMajority().withTimeout(Duration.ofSeconds(10));
 
         assertThatThrownBy(() -> confirming.execute("FT.CREATE", "orders", "SCHEMA", "item", "TEXT"))
                 .isInstanceOf(UnconfirmedWriteException.class)

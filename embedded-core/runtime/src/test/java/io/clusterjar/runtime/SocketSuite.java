@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Tests the real-time runtime with clients on real sockets. */
 abstract class SocketSuite extends RuntimeSuite {
-    static final int TIMEOUT_MS = 10_000;
+    static final int TIMEOUT_MS = 60_000;
 
     static Socket open(Address to) throws IOException {
         Socket socket = new Socket();
@@ -367,7 +367,7 @@ abstract class SocketSuite extends RuntimeSuite {
             client.setSoTimeout(20);
             assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
             cut.close();
-            client.setSoTimeout(10_000);
+            client.setSoTimeout(TIMEOUT_MS);
             send(client, "x");
             assertThatThrownBy(() -> client.getInputStream().read())
                     .isInstanceOf(SocketException.class)
@@ -420,7 +420,7 @@ abstract class SocketSuite extends RuntimeSuite {
             assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
             cut.close();
             advance(Duration.ofSeconds(1));
-            client.setSoTimeout(10_000);
+            client.setSoTimeout(TIMEOUT_MS);
             assertThat(client.getInputStream().read()).isEqualTo(-1);
         }
     }

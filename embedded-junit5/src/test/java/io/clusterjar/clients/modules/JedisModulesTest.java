@@ -51,8 +51,10 @@ class JedisModulesTest {
     private static UnifiedJedis connect(EmbeddedRedis redis, RedisProtocol protocol) {
         return RedisClient.builder()
                 .hostAndPort(redis.node(0).host(), redis.node(0).port())
-                .clientConfig(
-                        DefaultJedisClientConfig.builder().protocol(protocol).build())
+                .clientConfig(DefaultJedisClientConfig.builder()
+                        .timeoutMillis(60_000)
+                        .protocol(protocol)
+                        .build())
                 .build();
     }
 

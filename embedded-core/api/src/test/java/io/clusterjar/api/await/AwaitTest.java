@@ -49,9 +49,9 @@ class AwaitTest {
                 Jedis reader = new Jedis("127.0.0.1", redis.node(1).port(), 60_000)) {
             writer.set("there", "1");
 
-            redis.await().atMost(Duration.ofSeconds(10)).until("it is replicated", () -> reader.get("there") != null);
+            redis.await().until("it is replicated", () -> reader.get("there") != null);
 
-            writer.set("gone", "soon", SetParams.setParams().ex(300));
+            writer.set("gone", "soon", SetParams.setParams().ex(70)); // exceeds the timeout of the wait
             redis.await().fastForward().until("it has expired", () -> writer.get("gone") == null);
             assertThat(writer.get("there")).isEqualTo("1");
         }

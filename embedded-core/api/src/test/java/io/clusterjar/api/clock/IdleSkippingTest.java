@@ -262,7 +262,7 @@ class IdleSkippingTest {
     @Test
     void shouldKeepAnIdleClientWhenKeepaliveProbesPassTheIdleTimeout() {
         try (EmbeddedRedis redis = frozen(EmbeddedRedis.builder());
-                Jedis jedis = new Jedis(redis.initialMaster().host(), redis.port())) {
+                Jedis jedis = new Jedis(redis.initialMaster().host(), redis.port(), 60_000)) {
             long id = jedis.clientId();
             redis.network().allLinks().dropIdle(Duration.ofSeconds(350));
 
@@ -289,7 +289,7 @@ class IdleSkippingTest {
     /** Keepalive ends a silent connection after two hours: one idle hour, and three probes 20 minutes apart. */
     private static void assertClientTimesOutAt(Duration timeout, Consumer<EmbeddedRedis> fault) {
         try (EmbeddedRedis redis = frozen(EmbeddedRedis.builder().config("tcp-keepalive", "3600"));
-                Jedis jedis = new Jedis(redis.initialMaster().host(), redis.port())) {
+                Jedis jedis = new Jedis(redis.initialMaster().host(), redis.port(), 60_000)) {
             jedis.clientSetname("idle");
             jedis.sendCommand(Protocol.Command.SUBSCRIBE, "news");
             fault.accept(redis);

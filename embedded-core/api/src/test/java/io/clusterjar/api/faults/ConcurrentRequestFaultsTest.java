@@ -52,7 +52,7 @@ class ConcurrentRequestFaultsTest {
                 RedisClusterClient client = RedisClusterClient.builder()
                         .nodes(Set.of(HostAndPort.from(cluster.addresses().get(0))))
                         .clientConfig(DefaultJedisClientConfig.builder()
-                                .timeoutMillis(500)
+                                .timeoutMillis(60_000)
                                 .build())
                         .maxAttempts(2)
                         .build()) {

@@ -57,12 +57,15 @@ class FaultsOverTcpTest {
     @BeforeEach
     void start() {
         cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
-        client = RedisClusterClient.builder()
-                .nodes(Set.of(
-                        new HostAndPort(cluster.node(0).host(), cluster.node(0).port())))
-                .clientConfig(SHORT_TIMEOUT)
-                .maxAttempts(20)
-                .build();
+        // Jedis does not retry its first slot discovery, which can exceed the short timeout.
+        cluster.await()
+                .untilAsserted(() -> client = RedisClusterClient.builder()
+                        .nodes(Set.of(new HostAndPort(
+                                cluster.node(0).host(), cluster.node(0).port())))
+                        .clientConfig(SHORT_TIMEOUT)
+                        .maxAttempts(50)
+                        .maxTotalRetriesDuration(Duration.ofSeconds(30))
+                        .build());
         master = cluster.masterOf("key");
         replica = cluster.replicaOf("key");
     }
@@ -175,7 +178,9 @@ class FaultsOverTcpTest {
         assertThat(late.addresses()).doesNotContainAnyElementsOf(addresses());
         assertThatThrownBy(() -> {
                     try (Socket socket = new Socket()) {
-                        socket.connect(new InetSocketAddress(seen.getHost(), seen.getPort()), 200);
+                        socket.connect(
+                                new InetSocketAddress(seen.getHost(), seen.getPort()),
+                                mode == CrashMode.PROCESS ? 60_000 : 200);
                     }
                 })
                 .isInstanceOf(mode == CrashMode.PROCESS ? ConnectException.class : SocketTimeoutException.class);

@@ -43,9 +43,13 @@ class UnreachableNodesTest {
     }
 
     private static Socket connect(int port) throws IOException {
+        return connect(port, 60_000);
+    }
+
+    private static Socket connect(int port, int timeoutMs) throws IOException {
         Socket socket = new Socket();
         try {
-            socket.connect(new InetSocketAddress("127.0.0.1", port), TIMEOUT_MS);
+            socket.connect(new InetSocketAddress("127.0.0.1", port), timeoutMs);
             return socket;
         } catch (IOException e) {
             socket.close();
@@ -54,7 +58,7 @@ class UnreachableNodesTest {
     }
 
     private static void assertUnreachable(int port) {
-        assertThatThrownBy(() -> connect(port).close()).isInstanceOf(SocketTimeoutException.class);
+        assertThatThrownBy(() -> connect(port, TIMEOUT_MS).close()).isInstanceOf(SocketTimeoutException.class);
     }
 
     private static void assertAnswers(int port) throws IOException {

@@ -16,6 +16,7 @@ import io.clusterjar.Twemproxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -196,7 +197,8 @@ class NewAddressTest {
             node.restartAtNewAddress(oldAddress);
 
             for (int port : old) {
-                assertThatThrownBy(() -> connect(port, 100)).isInstanceOf(failure);
+                assertThatThrownBy(() -> connect(port, failure == SocketTimeoutException.class ? 100 : 0))
+                        .isInstanceOf(failure);
             }
             connect(node.port(), 0);
             connect(view.portOf(node), 0);

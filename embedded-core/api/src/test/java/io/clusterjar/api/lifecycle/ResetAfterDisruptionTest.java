@@ -314,7 +314,7 @@ class ResetAfterDisruptionTest {
             try (RespClient client = connect(master)) {
                 String key = keyOf(master);
                 assertThat(client.call("SET", key, "v")).isEqualTo("+OK\r\n");
-                assertThat(client.call("WAIT", "1", "5000")).isEqualTo(":1\r\n");
+                assertThat(client.call("WAIT", "1", "50000")).isEqualTo(":1\r\n");
                 assertThat(client.call("CLUSTER", "INFO")).contains("cluster_state:ok");
             }
         }

@@ -184,8 +184,8 @@ class ClientSkippingTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                         .config("notify-keyspace-events", "Ex")
                         .start();
-                Jedis blocked = new Jedis(redis.node(0).host(), redis.port());
-                Jedis subscribed = new Jedis(redis.node(0).host(), redis.port())) {
+                Jedis blocked = new Jedis(redis.node(0).host(), redis.port(), 60_000);
+                Jedis subscribed = new Jedis(redis.node(0).host(), redis.port(), 60_000)) {
             ClusterNode node = redis.node(0);
             node.execute("SET", "session", "v", "EX", Long.toString(ofDays(10).toSeconds()));
             CompletableFuture<String> expired = new CompletableFuture<>();

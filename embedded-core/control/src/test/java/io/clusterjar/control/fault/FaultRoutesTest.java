@@ -289,6 +289,6 @@ class FaultRoutesTest {
 
     private Jedis jedis() {
         ClusterNode master = cluster.masterOf(KEY);
-        return new Jedis(master.host(), master.port());
+        return new Jedis(master.host(), master.port(), 60_000);
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends raw HTTP to a server with test routes and small limits. */
-@Timeout(30)
+@Timeout(120)
 class HttpFrontendTest {
     private static final Duration NEVER = Duration.ofHours(1);
     private static final String HEADERS = "Host: localhost\r\nAuthorization: Bearer secret\r\n";
@@ -320,14 +321,23 @@ class HttpFrontendTest {
         start(Duration.ofMillis(200));
         Socket head = open("GET /v1/ping HTTP/1.1\r\nHo");
         Socket body = open(request("POST /v1/echo", HEADERS + JSON + "Content-Length: 10\r\n", "{"));
-        Socket waiting = open(request("GET /v1/await", HEADERS, ""));
-        open(request("GET /v1/flood", HEADERS, ""));
+        Socket waiting = openUntilHandled("GET /v1/await");
+        openUntilHandled("GET /v1/flood");
 
         assertThat(head.getInputStream().read()).isEqualTo(-1);
         assertThat(body.getInputStream().read()).isEqualTo(-1);
         streamEnded.await();
         release.countDown();
         assertThat(status(waiting)).as("a handler has no timeout").isEqualTo(200);
+    }
+
+    /** Retries, because a short timeout can expire before a slow server has read the request. */
+    private Socket openUntilHandled(String line) throws Exception {
+        Socket socket;
+        do {
+            socket = open(request(line, HEADERS, ""));
+        } while (!entered.tryAcquire(5, TimeUnit.SECONDS));
+        return socket;
     }
 
     @Test

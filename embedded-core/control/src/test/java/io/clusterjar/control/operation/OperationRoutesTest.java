@@ -299,7 +299,7 @@ class OperationRoutesTest {
     @Test
     void shouldFilterJournalAndForgetItWhenReset() {
         api.put("/v1/journal", "").ok();
-        try (Jedis jedis = new Jedis(cluster.node(0).host(), cluster.node(0).port())) {
+        try (Jedis jedis = new Jedis(cluster.node(0).host(), cluster.node(0).port(), 60_000)) {
             jedis.set(KEY, "1");
             jedis.get(KEY);
             jedis.set(KEY, "2");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class EventStreamTest {
     private static final String DATA = "data: ";
 
@@ -169,14 +169,24 @@ class EventStreamTest {
                         new Limits(2, 1, 1, Duration.ofMillis(200)),
                         new Router(List.of(observed)),
                         api.session());
-                Socket socket = request(frontend.port(), "secret")) {
-            started.await();
+                Socket socket = requestUntilStarted(frontend.port(), started)) {
             do {
                 assertThat(redis.node(0).execute("PING")).isEqualTo("PONG");
                 timeline.note("the recorder is not locked");
             } while (!dropped.await(20, TimeUnit.MILLISECONDS));
 
             assertThat(socket.getInputStream().readAllBytes().length).isLessThan(4000 * 2 * large.length());
+        }
+    }
+
+    /** Retries, because a short timeout can expire before a slow server has read the request. */
+    private static Socket requestUntilStarted(int port, CountDownLatch started) throws Exception {
+        while (true) {
+            Socket socket = request(port, "secret");
+            if (started.await(10, TimeUnit.SECONDS)) {
+                return socket;
+            }
+            socket.close();
         }
     }
 

@@ -1,12 +1,12 @@
 package io.clusterjar.edge.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.RedisModule;
 import io.clusterjar.edge.EdgeClient;
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.SentWrite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,9 +43,9 @@ class ChangedMachineTest {
             client.waitingForMajority().incr("{" + key + "}count");
 
             client.incr("{" + key + "}count");
-            assertThatThrownBy(() -> client.waitingForMajority()
+            assertThat(SentWrite.failureOf(() -> client.waitingForMajority()
                             .withTimeout(Duration.ofSeconds(2))
-                            .execute("JSON.SET", key, "$", "7"))
+                            .execute("JSON.SET", key, "$", "7")))
                     .isInstanceOf(ClusterjarException.class);
             Poll.until(
                     "health names the module",

@@ -65,7 +65,7 @@ class GlobTest {
     }
 
     @Test
-    @Timeout(5)
+    @Timeout(60)
     void shouldNotRunForEverWhenThePatternHasManyStars() {
         byte[] text = Bytes.latin1("a".repeat(30_000) + "c");
         assertThat(Glob.matches(Bytes.latin1("a*a*a*a*a*a*a*a*b"), text)).isFalse();

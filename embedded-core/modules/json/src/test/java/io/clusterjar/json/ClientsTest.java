@@ -43,8 +43,10 @@ class ClientsTest {
     void shouldServeJedis(RedisProtocol protocol) {
         try (RedisClient jedis = RedisClient.builder()
                 .hostAndPort("127.0.0.1", redis.port())
-                .clientConfig(
-                        DefaultJedisClientConfig.builder().protocol(protocol).build())
+                .clientConfig(DefaultJedisClientConfig.builder()
+                        .timeoutMillis(60_000)
+                        .protocol(protocol)
+                        .build())
                 .build()) {
             Path2 list = Path2.of("l");
             assertThat(jedis.jsonSet("k", DOCUMENT)).isEqualTo("OK");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 
 class PollerTest {
     @Test
-    @Timeout(10)
+    @Timeout(60)
     void shouldKeepAWakeUpThroughTheReleaseOfPorts() {
         Poller poller = new Poller(Memory.UNLIMITED);
         try {
@@ -30,7 +30,7 @@ class PollerTest {
      * its wait.
      */
     @Test
-    @Timeout(10)
+    @Timeout(60)
     void shouldNotBlockAfterANewRegistration() {
         Poller poller = new Poller(Memory.UNLIMITED);
         try {

@@ -129,7 +129,7 @@ class RemoteMachineTest {
                     .hasMessageContaining("the limit is 262144");
             assertThatThrownBy(() -> till.addEvent(List.of("item", "x".repeat(1 << 20))))
                     .hasMessageContaining("too large");
-            try (Jedis jedis = new Jedis(LOOPBACK, edge.port())) {
+            try (Jedis jedis = new Jedis(LOOPBACK, edge.port(), 60_000)) {
                 jedis.auth("secret");
                 Transaction transaction = jedis.multi();
                 transaction.sendCommand(

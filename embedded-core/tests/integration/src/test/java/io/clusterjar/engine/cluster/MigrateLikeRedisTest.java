@@ -47,7 +47,7 @@ class MigrateLikeRedisTest {
         targetClient.execute("FLUSHALL");
         targetClient.execute("SET", "b", "old");
         String[] args = new String[more.length + 6];
-        List<String> head = List.of("MIGRATE", "127.0.0.1", Integer.toString(target.port()), key, "0", "5000");
+        List<String> head = List.of("MIGRATE", "127.0.0.1", Integer.toString(target.port()), key, "0", "50000");
         for (int i = 0; i < args.length; i++) {
             args[i] = i < head.size() ? head.get(i) : more[i - head.size()];
         }

@@ -34,8 +34,10 @@ class RealClientsStreamsTest {
     void shouldKeepPendingEntriesWhenTheMasterCrashes() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).start();
-                JedisCluster jedis = new JedisCluster(Set.of(
-                        new HostAndPort(cluster.node(0).host(), cluster.node(0).port())))) {
+                JedisCluster jedis = new JedisCluster(
+                        Set.of(new HostAndPort(
+                                cluster.node(0).host(), cluster.node(0).port())),
+                        60_000)) {
             jedis.xgroupCreate("orders", "shop", new StreamEntryID(), true);
             for (int i = 0; i < 10; i++) {
                 jedis.xadd("orders", StreamEntryID.NEW_ENTRY, Map.of("item", "tea" + i));

@@ -22,8 +22,10 @@ class RealClientsTest {
     void shouldRedirectJedisToTheNewMasterAfterFailover() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).start();
-                JedisCluster jedis = new JedisCluster(Set.of(
-                        new HostAndPort(cluster.node(0).host(), cluster.node(0).port())))) {
+                JedisCluster jedis = new JedisCluster(
+                        Set.of(new HostAndPort(
+                                cluster.node(0).host(), cluster.node(0).port())),
+                        60_000)) {
             for (int i = 0; i < 100; i++) {
                 jedis.set("key" + i, "value" + i);
             }

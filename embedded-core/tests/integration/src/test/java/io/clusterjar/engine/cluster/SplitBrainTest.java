@@ -60,13 +60,16 @@ class SplitBrainTest {
         b = cluster.node(1);
         c = cluster.node(2);
         b1 = cluster.replicasOf(b).get(0);
-        majority = RedisClusterClient.builder()
-                .nodes(Set.of(new HostAndPort(a.host(), a.port())))
-                .clientConfig(
-                        DefaultJedisClientConfig.builder().timeoutMillis(200).build())
-                .maxAttempts(50) // Tolerates a busy machine.
-                .maxTotalRetriesDuration(Duration.ofSeconds(30))
-                .build();
+        // Jedis does not retry its first slot discovery, which can exceed the short timeout.
+        cluster.await()
+                .untilAsserted(() -> majority = RedisClusterClient.builder()
+                        .nodes(Set.of(new HostAndPort(a.host(), a.port())))
+                        .clientConfig(DefaultJedisClientConfig.builder()
+                                .timeoutMillis(200)
+                                .build())
+                        .maxAttempts(50) // Tolerates a busy machine.
+                        .maxTotalRetriesDuration(Duration.ofSeconds(30))
+                        .build());
         ClientView view = cluster.clientView("z1").placeWith(b);
         HostAndPort seen = HostAndPort.from(view.addressOf(b));
         z1 = new Jedis(seen.getHost(), seen.getPort(), 60_000);

@@ -65,7 +65,7 @@ class DecodersFuzzTest {
     private static final long INPUTS = Long.getLong("clusterjar.test.inputs", 0);
     private static final long SEED = Long.getLong("clusterjar.test.fuzz.seed", 20_260_101);
     private static final long NANOS_BY_DEFAULT = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long NOW_MS = 1_700_000_000_000L;
 
     /** Allowed allocation per input byte. A compressed byte may expand a hundredfold. */

@@ -271,7 +271,7 @@ final class DifferentialRunner implements AutoCloseable {
     }
 
     private @Nullable Difference compareReplica(int index) {
-        byte[] acknowledged = embeddedSide.control().call("WAIT 1 5000");
+        byte[] acknowledged = embeddedSide.control().call("WAIT 1 15000");
         String master = Bytes.text(embeddedSide.control().call("DEBUG DIGEST"));
         String copy = Bytes.text(replica.call("DEBUG DIGEST"));
         if (acknowledged[1] != '1' || !master.equals(copy)) {

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
@@ -58,13 +59,19 @@ class ProxiesTest {
                - 10.0.0.3:6379:2
             """;
 
+    private static Jedis withoutHandshake(String host, int port) {
+        return new Jedis(new DefaultJedisSocketFactory(
+                new HostAndPort(host, port),
+                DefaultJedisClientConfig.builder().timeoutMillis(60_000).build()));
+    }
+
     @Test
     void shouldDistributeKeysByTheProductionFile() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().masters(3).start()) {
             redis.clock().freeze(); // Prevents ejection because of a timeout.
             ProxyNode proxy = redis.proxy(Twemproxy.config(FILE.replace("10.1.2.3:22121", "0.0.0.0:0")));
             int port = proxy.port();
-            try (Jedis jedis = new Jedis(proxy.host(), port)) {
+            try (Jedis jedis = withoutHandshake(proxy.host(), port)) {
                 for (int i = 0; i < 200; i++) {
                     jedis.set(i + ":cart:" + i, "v");
                 }
@@ -78,7 +85,7 @@ class ProxiesTest {
             proxy.restart();
 
             assertThat(proxy.port("alpha")).isEqualTo(port);
-            try (Jedis jedis = new Jedis(proxy.host(), port)) {
+            try (Jedis jedis = withoutHandshake(proxy.host(), port)) {
                 assertThat(jedis.get("7:cart:7")).isEqualTo("v");
             }
         }
@@ -274,7 +281,7 @@ class ProxiesTest {
             redis.reset();
 
             assertThat(redis.servers()).hasSize(4).endsWith(third);
-            try (Jedis jedis = new Jedis(third.host(), port)) {
+            try (Jedis jedis = withoutHandshake(third.host(), port)) {
                 assertThat(jedis.set("cart:42", "book")).isEqualTo("OK");
             }
         }

@@ -48,7 +48,7 @@ class MasterLikeRedisTest {
             replica.awaitInSyncWith(master);
             assertThat(replica.data()).isEqualTo(master.data());
             master.call("SET a 1");
-            assertThat(master.call("WAIT 1 5000")).isEqualTo(":1\r\n");
+            assertThat(master.call("WAIT 1 50000")).isEqualTo(":1\r\n");
             assertThat(master.number("sync_full")).isEqualTo(1);
             assertThat(master.number("sync_partial_ok")).isEqualTo(1);
             assertThat(master.info("slave0")).startsWith("ip=127.0.0.1,port=" + redis.port() + ",state=online,offset=");

@@ -99,7 +99,7 @@ class AofCommandsLikeRedisTest {
                         new RespClient(new Socket(embedded.initialMaster().host(), embedded.port()))) {
             for (RespClient client : List.of(real, ours)) {
                 List.of(("SET k v; " + rewrite).split("; ")).forEach(it -> client.call(it.split(" ")));
-                assertThat(client.call("WAITAOF", "1", "0", "8000")).isEqualTo("*2\r\n:1\r\n:0\r\n");
+                assertThat(client.call("WAITAOF", "1", "0", "50000")).isEqualTo("*2\r\n:1\r\n:0\r\n");
                 awaitAofInfo(client);
 
                 client.call("CONFIG", "SET", "rdb-key-save-delay", "100000");

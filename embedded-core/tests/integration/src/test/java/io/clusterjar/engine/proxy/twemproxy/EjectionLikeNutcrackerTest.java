@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class EjectionLikeNutcrackerTest {
 
     private final List<EmbeddedRedis> servers = new ArrayList<>();
     private final ProxyFixture fixture = new ProxyFixture();
+    private int proxies;
 
     @AfterEach
     void stop() {
@@ -57,7 +59,8 @@ class EjectionLikeNutcrackerTest {
         all.put("listen", "127.0.0.1:0");
         PoolConfig config = PoolConfig.of("pool0", all, lines);
         return fixture.host(
-                "proxy", ports -> new TwemproxyServer(ports, "h", List.of(config), new Address("127.0.0.1", 0)));
+                "proxy-" + ++proxies,
+                ports -> new TwemproxyServer(ports, "h", List.of(config), new Address("127.0.0.1", 0)));
     }
 
     private static List<String> incrementAll(ProxySocket proxy) {
@@ -66,13 +69,24 @@ class EjectionLikeNutcrackerTest {
                 .toList();
     }
 
+    /** Nutcracker has no clock to freeze, so a run that was too slow is repeated with a longer ejection. */
     @Test
     void shouldEjectAFailedServerAndRestoreItLater() {
+        int retryMs = RETRY_MS;
+        while (!compareEjection(retryMs)) {
+            servers.forEach(EmbeddedRedis::close);
+            servers.clear();
+            retryMs *= 2;
+        }
+    }
+
+    /** Returns false if an ejection may have ended before all replies were read. */
+    private boolean compareEjection(int retryMs) {
         Map<String, String> values = Map.of(
                 "redis", "true",
                 "auto_eject_hosts", "true",
                 "server_failure_limit", "2",
-                "server_retry_timeout", Integer.toString(RETRY_MS));
+                "server_retry_timeout", Integer.toString(retryMs));
         List<String> lines = startServers(3);
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)));
                 ProxySocket reference = ProxySocket.withLongTimeout(nutcracker.port(0));
@@ -82,26 +96,42 @@ class EjectionLikeNutcrackerTest {
                     .hasSize(KEYS.size())
                     .isNotEqualTo(incrementAll(reference)); // both increment the same keys
             servers.get(1).node(0).crash();
-
-            List<String> expected = incrementAll(reference);
-
-            assertThat(errorsOf(incrementAll(embedded)))
-                    .isEqualTo(errorsOf(expected))
+            long startNs = System.nanoTime();
+            List<List<String>> expected = incrementRounds(reference, 2);
+            List<List<String>> actual = incrementRounds(embedded, 2);
+            if (hasElapsed(startNs, retryMs)) {
+                return false;
+            }
+            assertThat(errorsOf(actual.get(0)))
+                    .isEqualTo(errorsOf(expected.get(0)))
                     .isNotEmpty();
-            assertThat(errorsOf(incrementAll(embedded)))
-                    .isEqualTo(errorsOf(incrementAll(reference)))
+            assertThat(errorsOf(actual.get(1)))
+                    .isEqualTo(errorsOf(expected.get(1)))
                     .isEmpty();
 
             servers.get(1).node(0).restart();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS + 50)); // nutcracker uses real time
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(retryMs + 50L)); // nutcracker uses real time
             incrementAll(reference);
             incrementAll(embedded);
             assertThat(servers.get(1).node(0).keyCount()).isPositive();
             servers.forEach(server -> server.node(0).crash());
-            for (int i = 0; i < 3; i++) {
-                assertThat(incrementAll(embedded)).isEqualTo(incrementAll(reference));
+            startNs = System.nanoTime();
+            expected = incrementRounds(reference, 3);
+            actual = incrementRounds(embedded, 3);
+            if (hasElapsed(startNs, retryMs)) {
+                return false;
             }
+            assertThat(actual).isEqualTo(expected);
+            return true;
         }
+    }
+
+    private static List<List<String>> incrementRounds(ProxySocket proxy, int rounds) {
+        return Stream.generate(() -> incrementAll(proxy)).limit(rounds).toList();
+    }
+
+    private static boolean hasElapsed(long startNs, long durationMs) {
+        return System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(durationMs - 1);
     }
 
     private static List<String> errorsOf(List<String> replies) {
@@ -161,9 +191,9 @@ class EjectionLikeNutcrackerTest {
         Map<String, String> values = Map.of("redis", "true", "timeout", "50");
         List<String> lines = startServers(2);
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)));
-                ProxySocket reference = new ProxySocket(nutcracker.port(0));
-                ProxySocket embedded =
-                        new ProxySocket(startProxy(values, lines).address().port())) {
+                ProxySocket reference = ProxySocket.withLongTimeout(nutcracker.port(0));
+                ProxySocket embedded = ProxySocket.withLongTimeout(
+                        startProxy(values, lines).address().port())) {
             servers.get(dead).node(0).crash();
             incrementAll(embedded);
             incrementAll(reference);

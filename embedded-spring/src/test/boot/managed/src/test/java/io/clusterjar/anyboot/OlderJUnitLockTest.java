@@ -28,7 +28,9 @@ class OlderJUnitLockTest {
 
     @Test
     void shouldDelayAResetUntilTheRunningTestEnds() throws Exception {
-        assumeFalse(ClassUtils.isPresent("org.junit.jupiter.api.parallel.ResourceLocksProvider", null), "applies only to older versions of JUnit");
+        assumeFalse(
+                ClassUtils.isPresent("org.junit.jupiter.api.parallel.ResourceLocksProvider", null),
+                "applies only to older versions of JUnit");
         Method method = Keeps.class.getDeclaredMethod("test");
         TestContextManager running = new TestContextManager(Keeps.class);
         EmbeddedRedis redis = running.getTestContext().getApplicationContext().getBean(EmbeddedRedis.class);
