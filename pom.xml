@@ -471,7 +471,7 @@
   </build>
 
   <profiles>
-    <!-- Ends a test run with a summary of the omitted tests. -->
+    <!-- Ends a test run with the omitted tests and the totals. -->
     <profile>
       <id>test-summary</id>
       <activation>

@@ -13,7 +13,7 @@
 
   <artifactId>clusterjar-test-summary</artifactId>
   <name>clusterjar-test-summary</name>
-  <description>Selects the tests of a change, and reports those that a run left out. Never deployed.</description>
+  <description>Selects the tests of a change, and summarises a run. Never deployed.</description>
 
   <properties>
     <module.name>io.clusterjar.testsummary</module.name>
@@ -44,13 +44,13 @@
         <version>3.5.0</version>
         <executions>
           <execution>
-            <id>omitted-tests</id>
+            <id>summary</id>
             <phase>test</phase>
             <goals>
               <goal>java</goal>
             </goals>
             <configuration>
-              <mainClass>io.clusterjar.testsummary.OmittedTests</mainClass>
+              <mainClass>io.clusterjar.testsummary.TestSummary</mainClass>
               <arguments>
                 <argument>${project.basedir}/../../..</argument>
                 <argument>${maven.build.timestamp}</argument>

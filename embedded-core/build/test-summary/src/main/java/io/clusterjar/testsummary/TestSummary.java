@@ -8,21 +8,27 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reports what a build left out: the excluded tiers, and the tests whose program is not installed. */
-public final class OmittedTests {
+/** Reports the tiers that a build excluded, the programs that its tests missed, and the totals of all modules. */
+public final class TestSummary {
     private static final Pattern SKIPPED =
             Pattern.compile("<skipped [^\\n]*?Assumption failed: ([\\w. -]+) is not installed");
+
+    private static final Pattern SUITE = Pattern.compile("<testsuite [^>]*>");
+    private static final Pattern COUNT = Pattern.compile(" (tests|failures|errors|skipped)=\"(\\d+)\"");
 
     /** Deep enough for {@code embedded-core/modules/json/target/surefire-reports/TEST-x.xml}. */
     private static final int MAX_DEPTH = 6;
 
-    private OmittedTests() {}
+    private TestSummary() {}
 
     /**
      * Prints the summary when Maven exits, so that it comes last and covers modules that are built in parallel.
@@ -46,7 +52,7 @@ public final class OmittedTests {
         }
     }
 
-    /** Returns no line if no test ran, or if all did. Ignores the reports of earlier builds. */
+    /** Returns no line if no test ran. Ignores the reports of earlier builds. */
     static List<String> summary(Path root, Instant buildStart, String excludedTags) throws IOException {
         List<Path> reports;
         try (Stream<Path> found = Files.find(root, MAX_DEPTH, (file, info) -> isReport(file, info, buildStart))) {
@@ -55,8 +61,31 @@ public final class OmittedTests {
         if (reports.isEmpty()) {
             return List.of();
         }
-        return Stream.concat(excludedTiers(excludedTags).stream(), skippedComparisons(reports).stream())
-                .toList();
+        List<String> missing = new ArrayList<>();
+        Map<String, Integer> counts = new HashMap<>();
+        for (Path report : reports) {
+            String xml = Files.readString(report, StandardCharsets.ISO_8859_1);
+            SKIPPED.matcher(xml).results().forEach(match -> missing.add(match.group(1)));
+            Matcher suite = SUITE.matcher(xml);
+            if (!suite.find()) {
+                throw new IOException(report + " has no testsuite element");
+            }
+            COUNT.matcher(suite.group())
+                    .results()
+                    .forEach(match -> counts.merge(match.group(1), Integer.valueOf(match.group(2)), Integer::sum));
+        }
+        List<String> lines = new ArrayList<>();
+        excludedTiers(excludedTags).ifPresent(lines::add);
+        skippedComparisons(missing).ifPresent(lines::add);
+        lines.add(totals(counts));
+        return lines;
+    }
+
+    private static String totals(Map<String, Integer> counts) {
+        int failed = counts.getOrDefault("failures", 0) + counts.getOrDefault("errors", 0);
+        int skipped = counts.getOrDefault("skipped", 0);
+        int passed = counts.getOrDefault("tests", 0) - failed - skipped;
+        return "Tests: " + passed + " passed, " + failed + " failed, " + skipped + " skipped";
     }
 
     private static Optional<String> excludedTiers(String tags) {
@@ -70,13 +99,7 @@ public final class OmittedTests {
         return Optional.empty();
     }
 
-    private static Optional<String> skippedComparisons(List<Path> reports) throws IOException {
-        List<String> missing = new ArrayList<>();
-        for (Path report : reports) {
-            SKIPPED.matcher(Files.readString(report, StandardCharsets.ISO_8859_1))
-                    .results()
-                    .forEach(match -> missing.add(match.group(1)));
-        }
+    private static Optional<String> skippedComparisons(List<String> missing) {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
