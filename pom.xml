@@ -483,6 +483,24 @@
         <module>embedded-core/build/test-summary</module>
       </modules>
     </profile>
+    <!-- README's install command attaches the sources, from which an IDE shows the Javadoc. -->
+    <profile>
+      <id>sources</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- The benchmarks run the billing sample. -->
     <profile>
       <id>benchmarks</id>

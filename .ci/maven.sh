@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # What .ci/run and .ci/changed share. Both source this file in the root of the checkout.
 
-command=$(.ci/readme command 2)
+command=$(.ci/readme command 3)
 case "$command" in
     "mvn -B "*) ;;
-    *) echo "README's second command is not a maven run: '$command'" >&2; exit 1 ;;
+    *) echo "README's third command is not a maven run: '$command'" >&2; exit 1 ;;
 esac
 # shellcheck disable=SC2034 # used by the scripts that source this file
 read -r -a words <<<"$command"
