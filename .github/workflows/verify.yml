@@ -132,6 +132,24 @@ jobs:
           name: site
           path: "**/target/surefire-reports"
 
+  newest-clients:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/newest-clients
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: newest-clients
+          path: "**/target/surefire-reports"
+
   mutation:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-24.04
