@@ -69,6 +69,8 @@
     <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.flags>
     <!-- JUnit tags that Surefire leaves out. The profile "slow" and -Dtest clear the list. -->
     <excludedGroups>slow,long</excludedGroups>
+    <!-- Test classes that are static analysis. Only the profile "lint" and -Dtest run them. -->
+    <test.lintOnly>**/*ArchitectureTest.java</test.lintOnly>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- False in the modules that every deployment loads: inflating their classes takes 5% of a cold start. -->
@@ -605,12 +607,15 @@
         </plugins>
       </build>
     </profile>
-    <!-- Static analysis: compiler warnings, Error Prone, NullAway, formatting and dependency versions. -->
+    <!-- Static analysis: compiler warnings, Error Prone, NullAway, architecture, formatting and dependency versions. -->
     <profile>
       <id>lint</id>
       <modules>
         <module>embedded-core/build/sample-lint</module>
       </modules>
+      <properties>
+        <test.lintOnly>none</test.lintOnly>
+      </properties>
       <build>
         <plugins>
           <plugin>

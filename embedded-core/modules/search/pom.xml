@@ -17,6 +17,7 @@
 
   <properties>
     <module.name>io.clusterjar.search</module.name>
+    <test.forks>1</test.forks>
     <checkout.directory>${project.basedir}/../../..</checkout.directory>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <internal-docs.phase>package</internal-docs.phase>

@@ -17,6 +17,7 @@
 
   <properties>
     <module.name>io.clusterjar.agent.webtests</module.name>
+    <test.forks>1</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -17,6 +17,8 @@
 
   <properties>
     <module.name>io.clusterjar.compatibility</module.name>
+    <!-- The architecture tests share one import of all classes, which a second JVM would repeat. -->
+    <test.forks>1</test.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -117,6 +119,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>@{measured} ${test.jvm} ${test.jit} ${chronicle.flags}</argLine>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${test.lintOnly}</exclude>
+          </excludes>
           <!-- The signatures of the rule name JUnit 4's types. With it as a dependency, Surefire ignores all tags. -->
           <additionalClasspathDependencies>
             <dependency>

@@ -16,6 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the tests that are written for Node.js against clusterjar.jar: the console in Chromium, and the sample. */
 @Tag("slow")
 class NodeTestsIT {
+    /** The browser tests start the tool many times, each time too briefly to gain from the optimising compiler. */
+    private static final String SHORT_LIVED_TOOL = """
+            ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", "../cli/target/clusterjar.jar"]""";
+
     @TempDir
     Path home;
 
@@ -29,6 +33,8 @@ class NodeTestsIT {
         String report = npmTest(
                 control,
                 Map.of(
+                        "CLUSTERJAR_COMMAND",
+                        SHORT_LIVED_TOOL,
                         "CLUSTERJAR_BROWSER",
                         OptionalProgram.BROWSER.require().toString(),
                         "CLUSTERJAR_TEST_CLASSPATH",

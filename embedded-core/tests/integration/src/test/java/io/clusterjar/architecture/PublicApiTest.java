@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that public signatures use only exported types, and that public types have a {@code @since} tag. */
 @Tag("slow")
 class PublicApiTest {
-    private static final JavaClasses CLASSES = CoreClasses.all();
+    private static final JavaClasses CLASSES = CoreClasses.exported();
 
     @Test
     void shouldExposeNoInternalTypeInPublicSignatures() {

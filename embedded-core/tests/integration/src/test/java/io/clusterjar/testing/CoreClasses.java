@@ -2,7 +2,6 @@ package io.clusterjar.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -12,8 +11,7 @@ import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.runtime.RealTimeRuntime;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The main classes of {@link Repository#CORE_MODULES}, without test fixtures. */
@@ -27,39 +25,24 @@ public final class CoreClasses {
 
     private CoreClasses() {}
 
-    /** Returns the classes of all modules. They are imported on first use. */
-    public static JavaClasses all() {
+    /** Returns the classes of the exported packages. They are imported on first use. */
+    public static JavaClasses exported() {
         return Imported.CLASSES;
     }
 
-    /** Matches the classes in the packages of a module. */
-    public static DescribedPredicate<JavaClass> inModule(String module) {
-        Path root = Repository.sourceRoot(module);
-        Set<String> packages = Repository.javaFiles(root).stream()
-                .map(file -> root.relativize(file.getParent()).toString().replaceAll("[/\\\\]", "."))
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toSet());
-        return DescribedPredicate.describe("are in module " + module, type -> packages.contains(type.getPackageName()));
-    }
-
     private static final class Imported {
-        static final JavaClasses CLASSES = importAll();
+        static final JavaClasses CLASSES = importExported();
 
-        private static JavaClasses importAll() {
+        private static JavaClasses importExported() {
+            String home = OtherJvm.locationOf(EmbeddedCluster.class).toUri().getRawPath();
+            String packages = String.join("|", PublicTypes.PACKAGES).replace('.', '/');
+            Pattern file = Pattern.compile(".*" + Pattern.quote(home) + "!?/?(" + packages + ")/[^/]+");
             JavaClasses classes = new ClassFileImporter()
-                    .withImportOption(location -> LOCATIONS.stream().anyMatch(home -> location.asURI()
-                            .toString()
-                            .contains(home.toUri().getRawPath())))
+                    .withImportOption(location ->
+                            file.matcher(location.asURI().toString()).matches())
                     .importPackages("io.clusterjar");
-            DescribedPredicate<JavaClass> core = DescribedPredicate.alwaysFalse();
-            for (String module : Repository.CORE_MODULES) {
-                DescribedPredicate<JavaClass> inModule = inModule(module);
-                assertThat(classes.that(inModule).size())
-                        .as("classes of module %s", module)
-                        .isPositive();
-                core = core.or(inModule);
-            }
-            return classes.that(core);
+            assertThat(classes).extracting(JavaClass::getPackageName).containsAll(PublicTypes.PACKAGES);
+            return classes;
         }
     }
 }

@@ -24,8 +24,7 @@ public final class PublicTypes {
     /** Returns the accessible types of {@link #PACKAGES}, sorted by name. */
     public static List<Class<?>> all() {
         List<Class<?>> all = new ArrayList<>();
-        CoreClasses.all().stream()
-                .filter(type -> PACKAGES.contains(type.getPackageName()))
+        CoreClasses.exported().stream()
                 .map(JavaClass::reflect)
                 .filter(PublicTypes::isAccessible)
                 .sorted(Comparator.comparing(Class::getName))
