@@ -148,6 +148,23 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>test-modules</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.clusterjar</groupId>
+          <artifactId>clusterjar-test-support</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Adds the benchmarks to the class path of the jar, from which their command starts them. -->
     <profile>
       <id>benchmarks</id>

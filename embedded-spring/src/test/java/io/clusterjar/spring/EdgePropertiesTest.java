@@ -9,11 +9,10 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.internal.options.EdgeOption;
 import io.clusterjar.edge.internal.options.EdgeOptions;
+import io.clusterjar.testing.FreePorts;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -22,10 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
@@ -189,7 +186,7 @@ class EdgePropertiesTest {
     @Test
     @Tag("slow")
     void shouldConnectAsAClusterClientThatRefreshesItsTopologyWhenThereArePeers() {
-        int port = freeClusterPort();
+        int port = FreePorts.next();
         try (ConfigurableApplicationContext context = application(
                         "clusterjar.edge.port=" + port,
                         "clusterjar.edge.peers[0]=127.0.0.1:" + port,
@@ -207,24 +204,6 @@ class EdgePropertiesTest {
                             .getClientOptions())
                     .get(InstanceOfAssertFactories.type(ClusterClientOptions.class))
                     .matches(options -> options.getTopologyRefreshOptions().isPeriodicRefreshEnabled());
-        }
-    }
-
-    /** Returns a free port whose cluster bus port was also free a moment ago. */
-    private static int freeClusterPort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(10_000, 20_000);
-            if (IntStream.of(port, port + 10_000).allMatch(EdgePropertiesTest::isFree)) {
-                return port;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
         }
     }
 

@@ -6,11 +6,10 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.testing.FreePorts;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +23,7 @@ import org.springframework.core.env.Environment;
 class ReleasedPropertiesTest {
     @Test
     void shouldStartOneNodeWhenMastersIsNotSet(@TempDir Path directory) throws IOException {
-        int port = freePort();
+        int port = FreePorts.next();
         try (ConfigurableApplicationContext context = run(
                 "clusterjar.enabled=true",
                 "clusterjar.port=" + port,
@@ -96,11 +95,5 @@ class ReleasedPropertiesTest {
         return new SpringApplicationBuilder(SampleApplication.class)
                 .properties(properties)
                 .run();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

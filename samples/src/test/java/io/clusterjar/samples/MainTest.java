@@ -2,6 +2,7 @@ package io.clusterjar.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.concurrent.CountDownLatch;
@@ -59,13 +60,13 @@ class MainTest {
     @Test
     void shouldNameThePortWhenItIsTaken() throws IOException {
         int port = FreePorts.consecutive(3);
-        try (ServerSocket taken = FreePorts.occupy(port + 1)) {
+        try (ServerSocket taken = Ports.occupy(port + 1)) {
             int status = run("serve", "--port", "" + port, "--replicas", "0");
 
             assertThat(status).isEqualTo(Main.USAGE);
             assertThat(err.text()).startsWith("clusterjar: cannot listen on 127.0.0.1:" + taken.getLocalPort() + ": ");
             assertThat(err.text().lines()).hasSize(1);
-            assertThat(FreePorts.areFree(port, 1))
+            assertThat(Ports.areFree(port, 1))
                     .as("what was open already is closed")
                     .isTrue();
         }

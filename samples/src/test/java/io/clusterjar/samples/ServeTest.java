@@ -3,6 +3,7 @@ package io.clusterjar.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ class ServeTest {
             assertThat(server.stop()).isEqualTo(Main.OK);
             assertThat(server.errors()).isEmpty();
         }
-        assertThat(FreePorts.areFree(port, 4)).isTrue();
+        assertThat(Ports.areFree(port, 4)).isTrue();
     }
 
     @Test
@@ -86,7 +87,7 @@ class ServeTest {
             }
             assertThat(server.stop()).isEqualTo(Main.OK);
         }
-        assertThat(FreePorts.areFree(port, 2)).isTrue();
+        assertThat(Ports.areFree(port, 2)).isTrue();
     }
 
     @Test
@@ -121,7 +122,7 @@ class ServeTest {
             }
             assertThat(server.stop()).isEqualTo(Main.OK);
         }
-        assertThat(FreePorts.areFree(port, 3)).isTrue();
+        assertThat(Ports.areFree(port, 3)).isTrue();
     }
 
     @Test
@@ -218,7 +219,7 @@ class ServeTest {
             process.destroyForcibly();
         }
         assertThat(Files.readString(errors)).doesNotContain("Exception", "clusterjar:");
-        assertThat(FreePorts.areFree(port, 1)).isTrue();
+        assertThat(Ports.areFree(port, 1)).isTrue();
     }
 
     /** Runs {@code serve} on a separate thread. */

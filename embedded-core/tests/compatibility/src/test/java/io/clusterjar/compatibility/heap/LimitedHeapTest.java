@@ -172,7 +172,6 @@ class LimitedHeapTest {
         }
     }
 
-    /** Prints the figures of benchmarks.md. */
     @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {15, 150})
