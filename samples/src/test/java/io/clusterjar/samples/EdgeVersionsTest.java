@@ -6,14 +6,14 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.ServerVersion;
-import java.nio.file.Files;
+import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.RealServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,14 +39,14 @@ class EdgeVersionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "redis-7.2, redis-server-7.2, false",
-        "redis-7.4, redis-server-7.4, true",
-        "redis-8.8, redis-server-8.8, true",
-        "valkey-8.1, valkey-server, false",
-        "valkey-9.1, valkey-server-9.1, true"
+        "redis-7.2, REDIS_7_2, false",
+        "redis-7.4, REDIS_7_4, true",
+        "redis-8.8, REDIS_8_8, true",
+        "valkey-8.1, VALKEY_8_1, false",
+        "valkey-9.1, VALKEY_9_1, true"
     })
-    void shouldReplicateAndDeliverEventsWhenTheMasterIsReal(String version, String program, boolean fieldTtls) {
-        try (EmbeddedRedis centre = startReal(ServerVersion.parse(version), program)) {
+    void shouldReplicateAndDeliverEventsWhenTheMasterIsReal(String version, RealServer server, boolean fieldTtls) {
+        try (EmbeddedRedis centre = startReal(ServerVersion.parse(version), server)) {
             ClusterNode master = centre.initialMaster();
             write(master, "snapshot", fieldTtls);
             CapturedOutput out = new CapturedOutput();
@@ -103,9 +103,9 @@ class EdgeVersionsTest {
         master.execute("XREADGROUP", "GROUP", "group", "alice", "STREAMS", prefix + ":stream", ">");
     }
 
-    private static EmbeddedRedis startReal(ServerVersion version, String program) {
-        String previous =
-                System.setProperty(NodeEngine.BINARY_PROPERTY, require(program).toString());
+    private static EmbeddedRedis startReal(ServerVersion version, RealServer server) {
+        String previous = System.setProperty(
+                NodeEngine.BINARY_PROPERTY, RealRedis.require(server).toString());
         try {
             return EmbeddedRedis.builder()
                     .engine(NodeEngine.PROCESS)
@@ -119,16 +119,5 @@ class EdgeVersionsTest {
                 System.setProperty(NodeEngine.BINARY_PROPERTY, previous);
             }
         }
-    }
-
-    /** Returns a program that {@code .ci/real-servers} installs. Skips the test if it is missing and not required. */
-    private static Path require(String program) {
-        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-        String root = System.getenv().getOrDefault("CLUSTERJAR_REAL_SERVERS", home + "/.cache/clusterjar/real-servers");
-        Path binary = Path.of(root, "bin", program);
-        if (!"required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
-            Assumptions.assumeTrue(Files.isExecutable(binary), program + " is not installed");
-        }
-        return binary;
     }
 }

@@ -4,24 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.clusterjar.cli.support.UsageException;
-import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.RealServer;
 import org.junit.jupiter.api.Test;
 
 class LiveMigrationDemoTest {
-    private static boolean isInstalled() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, LiveMigrationDemo.DEFAULT_BINARY)));
-    }
-
     @Test
     void shouldLoseNothingWhenTheClusterMovesOntoRealServers() {
-        if (!"required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
-            Assumptions.assumeTrue(isInstalled(), "redis-server is not installed");
-        }
+        RealRedis.require(RealServer.REDIS_7_0); // the server on the PATH
         CapturedOutput printed = new CapturedOutput();
 
         LiveMigrationDemo.Outcome outcome =
