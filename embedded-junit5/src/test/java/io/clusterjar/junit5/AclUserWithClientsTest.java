@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.RedisClusterClient;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.redisson.Redisson;
@@ -47,7 +48,9 @@ class AclUserWithClientsTest {
                 .user(USER)
                 .password(PASSWORD)
                 .build();
-        try (JedisCluster jedis = new JedisCluster(Set.of(new HostAndPort(node.host(), node.port())), settings)) {
+        // Jedis divides the retry time among the attempts, so many attempts keep its backoff short.
+        try (JedisCluster jedis = new JedisCluster(
+                Set.of(new HostAndPort(node.host(), node.port())), settings, 50, Duration.ofSeconds(60))) {
             jedis.set("app:k", "before");
             failOver(cluster);
             assertThat(jedis.get("app:k")).isEqualTo("before");

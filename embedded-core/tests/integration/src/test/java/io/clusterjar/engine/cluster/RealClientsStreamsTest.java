@@ -17,10 +17,8 @@ import io.lettuce.core.models.stream.PendingMessages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadGroupParams;
@@ -34,10 +32,7 @@ class RealClientsStreamsTest {
     void shouldKeepPendingEntriesWhenTheMasterCrashes() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).start();
-                JedisCluster jedis = new JedisCluster(
-                        Set.of(new HostAndPort(
-                                cluster.node(0).host(), cluster.node(0).port())),
-                        60_000)) {
+                JedisCluster jedis = PatientJedis.connect(cluster)) {
             jedis.xgroupCreate("orders", "shop", new StreamEntryID(), true);
             for (int i = 0; i < 10; i++) {
                 jedis.xadd("orders", StreamEntryID.NEW_ENTRY, Map.of("item", "tea" + i));

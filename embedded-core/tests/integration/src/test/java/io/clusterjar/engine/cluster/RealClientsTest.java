@@ -10,10 +10,8 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import java.time.Duration;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 
 @SuppressWarnings("deprecation") // most applications still use JedisCluster
@@ -22,10 +20,7 @@ class RealClientsTest {
     void shouldRedirectJedisToTheNewMasterAfterFailover() {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).start();
-                JedisCluster jedis = new JedisCluster(
-                        Set.of(new HostAndPort(
-                                cluster.node(0).host(), cluster.node(0).port())),
-                        60_000)) {
+                JedisCluster jedis = PatientJedis.connect(cluster)) {
             for (int i = 0; i < 100; i++) {
                 jedis.set("key" + i, "value" + i);
             }
