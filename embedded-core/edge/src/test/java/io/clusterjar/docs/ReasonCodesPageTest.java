@@ -170,7 +170,8 @@ class ReasonCodesPageTest {
                 row(
                         "A data directory is a copy, or belongs to another site or to a removed machine",
                         "Never",
-                        "Check `--peers`. Stop the machine that does not belong, and empty its directory.");
+                        "Check `--peers`. Stop the machine that does not belong, and empty its directory."
+                                + " That deletes its [undelivered events](../guides/edge/edge-outbox.md#when-events-are-lost).");
             case RESIZING ->
                 row(
                         "A machine is being added or removed",
