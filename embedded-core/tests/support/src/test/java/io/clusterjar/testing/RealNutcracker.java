@@ -53,8 +53,8 @@ public final class RealNutcracker implements AutoCloseable {
     }
 
     private static RealNutcracker start(Path binary, List<String> pools) throws IOException {
-        int[] ports =
-                IntStream.generate(FreePorts::next).limit(pools.size() + 1L).toArray();
+        int firstPort = FreePorts.consecutive(pools.size() + 1);
+        int[] ports = IntStream.rangeClosed(firstPort, firstPort + pools.size()).toArray();
         Path directory = Files.createTempDirectory("real-nutcracker");
         StringBuilder file = new StringBuilder();
         for (int i = 0; i < pools.size(); i++) {

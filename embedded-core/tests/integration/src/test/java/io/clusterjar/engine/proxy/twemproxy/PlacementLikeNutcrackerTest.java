@@ -50,18 +50,19 @@ class PlacementLikeNutcrackerTest {
             for (int i = 0; i < 5; i++) {
                 servers.add(fixture.startStubServer("s" + i));
             }
-            List<PoolConfig> pools = new ArrayList<>();
-            List<String> files = new ArrayList<>();
+            // One process for all hashes would need more ports than a block of FreePorts has.
             for (KeyHash hash : KeyHash.values()) {
+                List<PoolConfig> pools = new ArrayList<>();
+                List<String> files = new ArrayList<>();
                 for (Distribution distribution : List.of(Distribution.KETAMA, Distribution.MODULA)) {
                     for (int[] weights : WEIGHTS) {
                         describe(servers, hash, distribution, weights, pools, files);
                     }
                 }
-            }
-            try (RealNutcracker nutcracker = RealNutcracker.start(files)) {
-                for (int pool = 0; pool < pools.size(); pool++) {
-                    compare(pools.get(pool), keys, nutcracker, pool);
+                try (RealNutcracker nutcracker = RealNutcracker.start(files)) {
+                    for (int pool = 0; pool < pools.size(); pool++) {
+                        compare(pools.get(pool), keys, nutcracker, pool);
+                    }
                 }
             }
         }
