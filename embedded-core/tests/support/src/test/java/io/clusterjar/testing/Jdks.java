@@ -39,7 +39,8 @@ public final class Jdks {
         List<Path> homes = new ArrayList<>();
         for (Path home : candidates) {
             Path release = home.resolve("release");
-            if (Files.isExecutable(home.resolve("bin/java")) && Files.exists(release)) {
+            // Debian's Maven installs a JRE, which has no compiler.
+            if (Files.isExecutable(home.resolve("bin/javac")) && Files.exists(release)) {
                 int feature = feature(Files.readString(release));
                 if (feature >= 17 && feature != Runtime.version().feature()) {
                     homes.add(home);
