@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.testing.FreePorts;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,7 +74,7 @@ class SentinelRunnerTest {
                         .endsWith("# Sentinel is now ready to exit, bye bye...");
             }
             assertThat(file)
-                    .content()
+                    .content(StandardCharsets.UTF_8)
                     .startsWith("# kept\nport " + port + "\n")
                     .contains(
                             "sentinel monitor cart 127.0.0.1 " + replica.port() + " 1\n",
