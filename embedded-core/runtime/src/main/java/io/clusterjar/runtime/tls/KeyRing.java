@@ -146,7 +146,7 @@ public final class KeyRing {
         return store("keystore.p12", store -> {
             if (client != null) {
                 X509Certificate[] chain = client.withIssuers(trusted).chain().toArray(new X509Certificate[0]);
-                store.setKeyEntry("client", client.key(), STORE_PASSWORD.toCharArray(), chain);
+                TemporaryKeyStores.setKey(store, "client", client.key(), chain);
             }
         });
     }
@@ -162,8 +162,7 @@ public final class KeyRing {
             return file;
         }
         try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
+            KeyStore store = TemporaryKeyStores.empty();
             populator.populate(store);
             Path temporary = Files.createTempFile(directory, name, null);
             try (OutputStream out = Files.newOutputStream(temporary)) {
