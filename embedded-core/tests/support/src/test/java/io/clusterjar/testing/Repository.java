@@ -33,7 +33,7 @@ public final class Repository {
     /** Returns the {@code src} directories of all modules. */
     public static List<Path> sourceDirectories() {
         try (Stream<Path> found = Files.find(ROOT, 4, (path, info) -> info.isDirectory() && path.endsWith("src"))) {
-            return found.sorted().toList();
+            return found.filter(path -> !path.equals(ROOT)).sorted().toList(); // the checkout can be named src
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
