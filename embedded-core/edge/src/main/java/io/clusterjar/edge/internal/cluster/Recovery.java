@@ -114,9 +114,9 @@ final class Recovery {
      * Compares offsets, or key counts if a replica with data has restarted and lost its offset.
      *
      * <p>The shard's election cannot make this choice. It orders copies by their positions, and a replica without one
-     * does not stand. These replicas have no position in the shard's history, but may have its only data: they have
-     * followed a real server, or an earlier version that keeps no position. A replica that still runs such a version
-     * takes no part in the election at all.
+     * cannot be a candidate. These replicas have no position in the shard's history, but may have its only data: they
+     * have followed a real server, or an earlier version that keeps no position. A replica that still runs such a
+     * version takes no part in the election at all.
      */
     private static @Nullable NodeReport mostComplete(List<NodeReport> replicas) {
         boolean haveOffsets = replicas.stream().allMatch(node -> node.keys() == 0 || node.offset() > 1);
