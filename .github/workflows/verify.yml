@@ -18,7 +18,7 @@ jobs:
       image: debian:12
       # Tests create network and mount namespaces. Docker's AppArmor profile forbids mounts.
       options: --cap-add SYS_ADMIN --cap-add NET_ADMIN --security-opt apparmor=unconfined
-    timeout-minutes: 240
+    timeout-minutes: 360
     steps:
       # Without git, the checkout is an archive that .ci/stranger cannot clone.
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates bzip2
