@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a real socket is released however it ends, and that its handler is notified at most once. */
 abstract class SocketFailureSuite extends SocketSuite {
@@ -121,15 +121,24 @@ abstract class SocketFailureSuite extends SocketSuite {
         }
     }
 
+    @Test
+    void shouldReleaseASocketThatThePeerCloses() throws IOException {
+        try (ServerSocket server = outsideServer()) {
+            StreamRecorder client = connectAndWrite(server, 0);
+            server.accept().close();
+            assertReleased(client, "open", "END_OF_STREAM");
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({"false, 0, END_OF_STREAM", "true, 0, RESET", "true, " + LARGE_BYTES + ", RESET"})
-    void shouldReleaseASocketThatThePeerEnds(boolean resets, int unreadBytes, String cause) throws IOException {
+    @ValueSource(ints = {0, LARGE_BYTES})
+    void shouldReleaseASocketThatThePeerResets(int unreadBytes) throws IOException {
         try (ServerSocket server = outsideServer()) {
             StreamRecorder client = connectAndWrite(server, unreadBytes);
             try (Socket peer = server.accept()) {
-                peer.setSoLinger(resets, 0);
+                peer.setSoLinger(true, 0);
             }
-            assertReleased(client, "open", cause);
+            assertReleased(client, "open", "RESET");
         }
     }
 
@@ -156,13 +165,20 @@ abstract class SocketFailureSuite extends SocketSuite {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"false, END_OF_STREAM", "true, RESET"})
-    void shouldReleaseAnAcceptedSocketWhenTheClientVanishes(boolean resets, String cause) throws IOException {
+    @Test
+    void shouldReleaseAnAcceptedSocketWhenTheClientCloses() throws IOException {
         try (Socket client = open(echo(a))) {
             assertThat(roundTrip(client, "x")).isEqualTo("x");
-            client.setSoLinger(resets, 0);
         }
-        assertReleased(server(), "x", cause);
+        assertReleased(server(), "x", "END_OF_STREAM");
+    }
+
+    @Test
+    void shouldReleaseAnAcceptedSocketWhenTheClientResets() throws IOException {
+        try (Socket client = open(echo(a))) {
+            assertThat(roundTrip(client, "x")).isEqualTo("x");
+            client.setSoLinger(true, 0);
+        }
+        assertReleased(server(), "x", "RESET");
     }
 }
