@@ -22,6 +22,8 @@ final class ScriptPacing {
     private static final long STUCK_NS = 2_000_000_000;
     private static final long SLICE_NS = 20_000_000;
     private static final long STUCK_SLICE_NS = 1_000_000;
+    /** The most work that one slice counts for in real time, because a stall of the JVM can stretch it. */
+    private static final long MAX_SLICE_WORK_NS = 400_000_000;
     /** Longest slice where a script cannot pause: in a transaction, an in-process call, a coroutine or a callback. */
     static final long UNPAUSED_LIMIT_NS = 5_000_000_000L;
 
@@ -32,6 +34,7 @@ final class ScriptPacing {
     private final Processor processor;
     private long estimatedNs;
     private long workNs;
+    private long allSlicesNs;
     private long sliceStartNs;
     private long sliceBudgetNs;
     private long lastSliceNs;
@@ -43,6 +46,7 @@ final class ScriptPacing {
     /** Resets the measured work when the debugger resumes the script. */
     void restart() {
         workNs = 0;
+        allSlicesNs = 0;
     }
 
     void beginSlice() {
@@ -54,7 +58,8 @@ final class ScriptPacing {
     /** Ends a slice after which the script pauses. */
     void endSlice() {
         lastSliceNs = sliceNs();
-        workNs += lastSliceNs;
+        allSlicesNs += lastSliceNs;
+        workNs += processor.isRealTime() ? Math.min(lastSliceNs, MAX_SLICE_WORK_NS) : lastSliceNs;
     }
 
     /** Releases the clock, because the script has ended or is stopped in the debugger. */
@@ -80,7 +85,7 @@ final class ScriptPacing {
 
     /** Returns true if the script is stuck and has run for {@code thresholdMs} of real time. */
     boolean hasRunInRealTimeFor(long thresholdMs) {
-        return processor.isRealTime() && isStuck() && workNs / NANOS_PER_MILLI >= thresholdMs;
+        return processor.isRealTime() && isStuck() && allSlicesNs / NANOS_PER_MILLI >= thresholdMs;
     }
 
     /** Returns how much cluster time may pass before the next slice of a script that started {@code ageMs} ago. */

@@ -35,9 +35,6 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
      */
     private static final long LARGE_SCRIPT_BYTES = 16 << 20;
 
-    /** Time limit of {@link #drain}. */
-    private static final long DRAIN_LIMIT_NS = 2_000_000_000;
-
     /** Time after which a debugged script is stopped if {@code busy-reply-threshold} is 0. */
     private static final long DEFAULT_THRESHOLD_MS = 5000;
 
@@ -293,7 +290,7 @@ final class ScriptRunner implements ScriptSupervisor, DebugSession.Debuggee {
     void drain() {
         ScriptRun run = current;
         if (run != null) {
-            long endNs = processor.realNs() + DRAIN_LIMIT_NS;
+            long endNs = processor.realNs() + ScriptPacing.UNPAUSED_LIMIT_NS;
             while (current == run && isDeferringClients() && !run.pacing.isStuck() && processor.realNs() - endNs < 0) {
                 runSlice();
             }

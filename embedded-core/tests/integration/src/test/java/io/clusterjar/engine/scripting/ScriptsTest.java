@@ -3,7 +3,6 @@ package io.clusterjar.engine.scripting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterjar.ClusterjarException;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.SlotRange;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -102,39 +100,19 @@ class ScriptsTest {
 
     @Test
     void shouldNotBlockResharding() throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            AtomicLong longestScriptMs = new AtomicLong();
-            try {
-                reshardBesideScripts(longestScriptMs);
-                return;
-            } catch (ClusterjarException e) {
-                // A script that a stall has stretched to two seconds counts as stuck, and then BUSY is correct.
-                if (longestScriptMs.get() < 2_000 || attempt == 5) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private static void reshardBesideScripts(AtomicLong longestScriptMs) throws IOException {
         AtomicBoolean done = new AtomicBoolean();
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(2).start();
                 RespClient client = connect(cluster.nodes().get(0).port())) {
             CompletableFuture<Void> scripts = CompletableFuture.runAsync(() -> {
                 while (!done.get()) {
-                    long startNs = System.nanoTime();
                     client.call("EVAL", "for i = 1, 5e6 do end", "0");
-                    longestScriptMs.accumulateAndGet((System.nanoTime() - startNs) / 1_000_000, Math::max);
                 }
             });
-            try {
-                for (int i = 0; i < 10; i++) {
-                    cluster.reshard(new SlotRange(i, i)).to(cluster.nodes().get(1));
-                }
-            } finally {
-                done.set(true);
-                scripts.join();
+            for (int i = 0; i < 10; i++) {
+                cluster.reshard(new SlotRange(i, i)).to(cluster.nodes().get(1));
             }
+            done.set(true);
+            scripts.join();
             assertThat(cluster.masterOfSlot(9)).isEqualTo(cluster.nodes().get(1));
         }
     }
