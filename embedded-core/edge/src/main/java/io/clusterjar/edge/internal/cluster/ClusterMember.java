@@ -174,7 +174,7 @@ public final class ClusterMember implements AutoCloseable {
         try (NameResolver names = new NameResolver(new SystemNameService("clusterjar-edge-names"), System::nanoTime);
                 NodeAccess access = new SocketAccess(names, () -> options)) {
             names.await(seed.host(), NameResolver.TIMEOUT_MS);
-            Marker marker = Marker.read(access, seed);
+            Marker marker = Marker.readFromBusyNode(access, seed);
             if (marker == null) {
                 throw new IOException("it is not a machine of an edge cluster");
             }

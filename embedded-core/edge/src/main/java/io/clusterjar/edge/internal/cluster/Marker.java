@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 record Marker(int firstPort, int nodeCount, Peer.State state) {
     static final String PARAMETER = "cluster-announce-human-nodename";
 
+    private static final long BUSY_LIMIT_MS = 15_000;
     private static final Pattern SYNTAX = Pattern.compile("edge-(\\d{1,5})-(\\d{1,2})-(active|closing|removed)");
 
     /** Returns null for any other name. */
@@ -30,6 +32,20 @@ record Marker(int firstPort, int nodeCount, Peer.State state) {
 
     static @Nullable Marker read(NodeAccess access, Address node) throws IOException {
         return parse(access.require(node, "CONFIG", "GET", PARAMETER).at(1).text());
+    }
+
+    /** Repeats {@link #read} while the node is silent, for a caller that has no later round in which to ask again. */
+    static @Nullable Marker readFromBusyNode(NodeAccess access, Address node) throws IOException {
+        long endMs = access.nowMs() + BUSY_LIMIT_MS;
+        while (true) {
+            try {
+                return read(access, node);
+            } catch (SocketTimeoutException silence) {
+                if (access.nowMs() >= endMs) {
+                    throw silence;
+                }
+            }
+        }
     }
 
     /** Returns settings from which an observer finds the other machines, given the address of the named node. */

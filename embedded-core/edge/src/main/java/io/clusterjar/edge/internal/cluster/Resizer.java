@@ -88,7 +88,7 @@ final class Resizer {
     }
 
     private ResizeGoal addition(Address machine) throws IOException, InterruptedException {
-        for (int polls = 0; Marker.read(access, machine) == null; polls++) {
+        for (int polls = 0; Marker.readFromBusyNode(access, machine) == null; polls++) {
             if (polls == START_POLLS) {
                 throw new IOException("it is not a machine of an edge cluster");
             }
