@@ -34,7 +34,7 @@ record Marker(int firstPort, int nodeCount, Peer.State state) {
         return parse(access.require(node, "CONFIG", "GET", PARAMETER).at(1).text());
     }
 
-    /** Repeats {@link #read} while the node is silent, for a caller that has no later round in which to ask again. */
+    /** Like {@link #read}, but retries after a timeout for up to 15 seconds. For commands that run only once. */
     static @Nullable Marker readFromBusyNode(NodeAccess access, Address node) throws IOException {
         long endMs = access.nowMs() + BUSY_LIMIT_MS;
         while (true) {
