@@ -26,7 +26,7 @@ public final class Benchmarks {
     private static final String END = "<!-- END Benchmarks -->";
     private static final int USAGE_STATUS = 2;
     private static final int FAILURE_STATUS = 1;
-    private static final long SECTION_TIMEOUT_MINUTES = 20;
+    private static final long SECTION_TIMEOUT_MINUTES = 45;
 
     private final BenchmarkOptions options;
     private final Report conditions = new Report(System.out);

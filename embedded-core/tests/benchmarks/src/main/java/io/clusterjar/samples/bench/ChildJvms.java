@@ -59,7 +59,7 @@ final class ChildJvms implements AutoCloseable {
             "io.clusterjar.junit5.RedisCluster");
     private static final List<String> CLUSTERJAR_DEPENDENCIES =
             List.of("org.agrona.BitUtil", "org.jctools.queues.MessagePassingQueue");
-    private static final long TIMEOUT_MINUTES = 10;
+    private static final long TIMEOUT_MINUTES = 30;
 
     /**
      * A version of clusterjar.
