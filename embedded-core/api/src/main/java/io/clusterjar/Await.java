@@ -83,11 +83,11 @@ public final class Await {
      * Returns the conditions on the master of a key's slot. With Sentinel, use {@link #masterNamed}; this method
      * then treats {@code key} as a master name.
      *
-     * @throws ClusterjarException if the deployment has several standalone masters, so that the key is ambiguous
+     * <p>With several standalone masters, this method uses the first running one, and logs one warning per deployment.
      */
     public MasterAwait masterOf(String key) {
         Objects.requireNonNull(key, "key");
-        topology.requireKeyIdentifiesMaster(key);
+        topology.warnIfKeyIsAmbiguous();
         return new MasterAwait("master of key \"" + key + "\"", () -> topology.masterOrNull(key));
     }
 
@@ -108,12 +108,14 @@ public final class Await {
     /**
      * Returns the conditions on the master of a slot.
      *
+     * <p>With several masters outside a cluster, this method uses the first running one, or with Sentinel the first
+     * master name. It then logs one warning per deployment.
+     *
      * @param slot 0 to 16383
-     * @throws ClusterjarException if the deployment has several masters and is not a cluster
      */
     public MasterAwait masterOfSlot(int slot) {
         ClusterTopology.checkSlot(slot);
-        topology.requireSlotIdentifiesMaster(slot);
+        topology.warnIfSlotIsAmbiguous();
         return new MasterAwait("master of slot " + slot, () -> topology.masterOfSlotOrNull(slot));
     }
 

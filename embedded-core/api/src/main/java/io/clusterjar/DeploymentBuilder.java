@@ -129,9 +129,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      *
      * <ul>
      *   <li>{@code cluster-port} is rejected.
-     *   <li>With several masters, {@code cluster-announce-bus-port} is rejected together with
-     *       {@code cluster-announce-port}, or under TLS with {@code cluster-announce-tls-port}.
-     *   <li>Any other announced port of a node or sentinel causes a warning. So does an announced IP address that
+     *   <li>An announced port of a node or sentinel causes a warning. So does an announced IP address that
      *       {@code bind} does not include.
      * </ul>
      *

@@ -347,7 +347,7 @@ public final class DeploymentSpec {
             }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
                 StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
-                AnnouncedAddresses.check(shape, config(), launch, sentinels);
+                AnnouncedAddresses.check(shape, launch, sentinels);
             }
         } catch (RuntimeException e) {
             runtime.close();

@@ -191,7 +191,7 @@ public final class Deployment {
     }
 
     public Optional<Server> findMasterOf(String key) {
-        topology.requireKeyIdentifiesMaster(key);
+        topology.warnIfKeyIsAmbiguous();
         return query(() -> Optional.ofNullable(topology.masterOrNull(key)));
     }
 

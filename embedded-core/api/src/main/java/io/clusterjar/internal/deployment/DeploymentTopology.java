@@ -1,10 +1,13 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.launch.OutsideNodes;
 import io.clusterjar.internal.managed.ControlPlane;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class DeploymentTopology permits ClusterTopology, SentinelTopology, StandaloneTopology {
     final Deployment deployment;
+    private final AtomicBoolean warnedOfAmbiguity = new AtomicBoolean();
 
     DeploymentTopology(Deployment deployment) {
         this.deployment = deployment;
@@ -78,10 +82,22 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
     public abstract @Nullable Server masterOfSlotOrNull(int slot);
 
     /** Throws if {@link #masterOrNull} would have to guess between independent masters. */
-    public void requireKeyIdentifiesMaster(String key) {}
+    public void requireKeyIdentifiesMaster() {}
 
-    /** Throws if {@link #masterOfSlotOrNull} would have to guess between independent masters. */
-    public void requireSlotIdentifiesMaster(int slot) {}
+    /** Logs a warning if {@link #masterOrNull} has to guess between independent masters. */
+    public void warnIfKeyIsAmbiguous() {}
+
+    /** Logs a warning if {@link #masterOfSlotOrNull} has to guess between independent masters. */
+    public void warnIfSlotIsAmbiguous() {
+        warnIfKeyIsAmbiguous();
+    }
+
+    /** Logs only once for a deployment, because callers poll. */
+    final void warnOfAmbiguity(String message) {
+        if (warnedOfAmbiguity.compareAndSet(false, true)) {
+            LazyLogger.of(DeploymentTopology.class).log(Level.WARNING, deployment.name() + ": " + message);
+        }
+    }
 
     /** Returns true if all running servers agree on the masters and the replicas are in sync. */
     public abstract boolean converged();

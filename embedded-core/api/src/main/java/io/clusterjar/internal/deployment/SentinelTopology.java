@@ -88,10 +88,10 @@ public final class SentinelTopology extends DeploymentTopology {
     }
 
     @Override
-    public void requireSlotIdentifiesMaster(int slot) {
+    public void warnIfSlotIsAmbiguous() {
         if (names.size() > 1) {
-            throw new ClusterjarException("The master of slot " + slot + " is ambiguous: the sentinels monitor " + names
-                    + ". Use masterNamed(name)");
+            warnOfAmbiguity("The master of a slot is ambiguous: the sentinels monitor " + names
+                    + ", so the first one is used. Use masterNamed(name)");
         }
     }
 

@@ -55,21 +55,23 @@ public final class StandaloneTopology extends DeploymentTopology {
     }
 
     @Override
-    public void requireKeyIdentifiesMaster(String key) {
-        requireSingleMaster("key \"" + key + "\"");
+    public void requireKeyIdentifiesMaster() {
+        if (shape.masters() > 1) {
+            throw new ClusterjarException(ambiguity() + ". Select a node by its name");
+        }
     }
 
     @Override
-    public void requireSlotIdentifiesMaster(int slot) {
-        requireSingleMaster("slot " + slot);
+    public void warnIfKeyIsAmbiguous() {
+        if (shape.masters() > 1) {
+            warnOfAmbiguity(ambiguity()
+                    + ", so the first running one is used. Select a node with node(index) and use await().node(..)");
+        }
     }
 
-    private void requireSingleMaster(String subject) {
-        if (shape.masters() > 1) {
-            throw new ClusterjarException(
-                    "The master of " + subject + " is ambiguous: the deployment has " + shape.masters()
-                            + " independent masters. Select a node with node(index) and use await().node(..)");
-        }
+    private String ambiguity() {
+        return "The master of a key or slot is ambiguous: the deployment has " + shape.masters()
+                + " independent masters";
     }
 
     @Override

@@ -21,27 +21,12 @@ public final class AnnouncedAddresses {
     private AnnouncedAddresses() {}
 
     /** Runs all checks for a deployment that is about to start. */
-    public static void check(
-            ClusterLayout shape, ServerConfig config, LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
-        if (shape.joined()) {
-            requireReachableMasters(config, shape.masters());
-        }
+    public static void check(ClusterLayout shape, LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
         if (shape.nodes() > 1) {
             checkNodes(launch.name(), launch.definitions().get(0));
         }
         if (sentinels != null) {
             checkSentinels(launch.name(), sentinels);
-        }
-    }
-
-    /** Rejects a cluster in which neither clients nor nodes can distinguish the masters. */
-    private static void requireReachableMasters(ServerConfig config, int masters) {
-        AnnouncedPort client = config.number(ConfigKey.PORT) == 0 ? AnnouncedPort.CLUSTER_TLS : AnnouncedPort.CLUSTER;
-        if (masters > 1 && client.isSetIn(config) && AnnouncedPort.CLUSTER_BUS.isSetIn(config)) {
-            throw new IllegalArgumentException(client.setting(config) + " and "
-                    + AnnouncedPort.CLUSTER_BUS.setting(config)
-                    + " cannot be shared by " + masters + " masters on one host: clients could not follow redirects,"
-                    + " and the cluster could not fail over. Remove both: each node then announces its own ports");
         }
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.Await;
 import io.clusterjar.AwaitTimeoutException;
 import io.clusterjar.ClusterNode;
-import io.clusterjar.ClusterjarException;
 import io.clusterjar.Cut;
 import io.clusterjar.DeploymentSpec;
 import io.clusterjar.EmbeddedCluster;
@@ -135,26 +134,6 @@ class NodesDownAwaitTest {
             assertThat(redis.isConverged()).isFalse();
             crash.close();
             assertThat(redis.isConverged()).isTrue();
-        }
-    }
-
-    @Test
-    void shouldRefuseMasterOfKeyWhenMastersAreIndependent() {
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().masters(3).startStepped(1)) {
-            assertThatThrownBy(() -> redis.await().masterOf("key"))
-                    .isInstanceOf(ClusterjarException.class)
-                    .hasMessageContaining("is ambiguous: the deployment has 3 independent masters");
-            assertThatThrownBy(() -> redis.await().masterOfSlot(1)).hasMessageContaining("ambiguous");
-            assertThatThrownBy(() -> redis.findMasterOf("key")).hasMessageContaining("ambiguous");
-        }
-    }
-
-    @Test
-    void shouldRefuseMasterOfSlotWhenSentinelsMonitorSeveralMasters() {
-        try (EmbeddedSentinel redis =
-                EmbeddedSentinel.builder().masters("a", "b").startStepped(1)) {
-            assertThatThrownBy(() -> redis.await().masterOfSlot(1)).hasMessageContaining("Use masterNamed(name)");
-            assertThat(redis.await().masterOf("b").isKnown()).isSameAs(redis.node(1));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.clusterjar.api.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.EmbeddedCluster;
@@ -73,14 +72,15 @@ class AnnouncedAddressesTest {
     }
 
     @Test
-    void shouldRefuseWhenMastersShareTheClientAndTheBusPort() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> warningsOf(withBothPorts()))
-                .withMessageStartingWith(
-                        "cluster-announce-port=7777 and cluster-announce-bus-port=17777 cannot be shared by 3 masters");
-        assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> withBothPorts().masters(1).spec().resized(2, 0).startStepped(1));
+    void shouldWarnWhenMastersShareTheClientAndTheBusPort() {
+        try (EmbeddedCluster cluster = withBothPorts().name(NAME).startStepped(1)) {
+            assertThat(cluster.masterOf("k").execute("SET", "k", "v")).isEqualTo("OK");
+        }
+
+        assertThat(warnings).hasSize(2);
+        assertThat(warnings.get(0)).contains("cluster-announce-port=7777", "cannot reach each master");
+        assertThat(warnings.get(1)).contains("cluster-announce-bus-port=17777", "cannot fail over");
+        assertThat(warningsOf(withBothPorts().replicas(1))).hasSize(2);
     }
 
     @Test

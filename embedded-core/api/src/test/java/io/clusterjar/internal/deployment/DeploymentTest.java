@@ -1,7 +1,6 @@
 package io.clusterjar.internal.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
@@ -56,14 +55,6 @@ class DeploymentTest {
 
             assertThat(cluster.node(replica.name())).isSameAs(replica);
             assertThat(cluster.clientViews()).singleElement().isSameAs(view);
-        }
-    }
-
-    @Test
-    void shouldExplainHowToSelectANodeWhenMastersAreIndependent() {
-        try (RedisDeployment redis = EmbeddedRedis.builder().masters(2).spec().startStepped(1)) {
-            assertThatThrownBy(() -> redis.findMasterOf("cart"))
-                    .hasMessageEndingWith("Select a node with node(index) and use await().node(..)");
         }
     }
 

@@ -87,6 +87,7 @@ final class WaitRoutes {
             shard = Shard.select(session.topology(), body.key(), body.slot(), body.masterName())
                     .orElseGet(() ->
                             Shard.implied(session.topology(), nodes.stream().findFirst()));
+            session.topology().requireKeyIdentifiesMaster();
         }
         ClusterClock clock = session.deployment().clock();
         Wait wait = new Wait(

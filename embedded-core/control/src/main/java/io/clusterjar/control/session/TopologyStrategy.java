@@ -6,6 +6,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.access.Handles;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,6 +48,11 @@ public sealed interface TopologyStrategy {
     /** Returns true if the deployment itself replaces a failed master, as a managed service does. */
     default boolean hasManagedFailover() {
         return false;
+    }
+
+    /** Throws if there are several standalone masters. An HTTP client would not see the Java API's warning. */
+    default void requireKeyIdentifiesMaster() {
+        Handles.deployment(deployment()).topology().requireKeyIdentifiesMaster();
     }
 
     /** Returns the sentinels. */

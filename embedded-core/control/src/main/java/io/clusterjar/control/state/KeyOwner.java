@@ -23,6 +23,7 @@ record KeyOwner(
         @JsonPropertyDescription("The running replicas of that master.")
         List<String> replicas) {
     static KeyOwner of(TopologyStrategy topology, String key) {
+        topology.requireKeyIdentifiesMaster();
         RedisDeployment deployment = topology.deployment();
         String selector = topology.masterNames().isEmpty() ? key : masterName(topology.masterNames(), key);
         return deployment.queryAtomically(() -> {

@@ -92,6 +92,8 @@ class OtherDeploymentsStateTest {
             assertThat(api.get("/v1/state").ok().get("nodes").findValuesAsText("shard"))
                     .containsExactly("0", "1");
             assertThat(api.get("/v1/keys/owner?key=k").error(409).toString()).contains("ambiguous");
+            String wait = "{'condition':'master-changed','node':'node-2'}";
+            assertThat(api.post("/v1/await", wait).error(409).toString()).contains("ambiguous");
             assertThat(api.get("/v1/lost-writes").error(409).toString()).contains("recordRequests(true)");
         }
     }
