@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Access to internals, formerly used by the simulation, the checkers and the framework integrations.
+ * Access to the internals of a deployment.
  *
  * @since 0.1.0
  * @deprecated This class was never intended for application tests. Use the methods of {@link RedisDeployment},

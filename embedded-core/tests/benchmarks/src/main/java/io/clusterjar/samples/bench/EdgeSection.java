@@ -45,7 +45,7 @@ final class EdgeSection {
                 `EdgeRedis` with its in-process client, beside a sidecar that Jedis reaches over loopback TCP. Both use
                 `appendfsync always` on one disk. A latency is the median of the means of alternating blocks. A recovery
                 follows `kill -9` with %s string keys, and lasts from the launch of the process to the first reply. The
-                idle figures are taken with those keys once the JIT is quiet, and include the whole JVM.
+                idle figures are taken with those keys after a limited wait for the JIT, and include the whole JVM.
                 """.formatted(Report.count(sizes.keys())));
         rows.add(List.of("Measurement", "clusterjar", Servers.nameOf(Servers.REDIS), "Ratio"));
         latencies();

@@ -50,9 +50,9 @@ final class SiteSection {
         report.paragraph("""
                 Three machines with `replicas(2)` beside nine real servers, all on one host and one disk, with one key,
                 a node timeout of 5 s and `appendfsync always`. A real machine is a master and one replica of each other
-                master. The idle figures are those of one machine once the JIT is quiet, and the traffic is its TCP
-                payload to the others. A confirmed `SET` uses `waitingForMajority()` on the master's machine, or is
-                pipelined with `WAITAOF 1 1`. The fourth machine is running when `addMachine` begins. For the real
+                master. The idle figures are those of one machine after a limited wait for the JIT, and the traffic is
+                its TCP payload to the others. A confirmed `SET` uses `waitingForMajority()` on the master's machine, or
+                is pipelined with `WAITAOF 1 1`. The fourth machine is running when `addMachine` begins. For the real
                 servers, `redis-cli --cluster` adds a master and two replicas and rebalances, but moves no replica.
                 """);
         rows.add(List.of("Measurement", "clusterjar", Servers.nameOf(Servers.REDIS), "Ratio"));
