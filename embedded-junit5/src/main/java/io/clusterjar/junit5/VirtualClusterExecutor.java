@@ -1,12 +1,11 @@
 package io.clusterjar.junit5;
 
-import java.lang.reflect.Field;
+import io.clusterjar.frameworks.recovery.Reflected;
 import java.time.Duration;
 import java.util.function.Consumer;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisCluster;
-import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import redis.clients.jedis.executors.ClusterCommandExecutor;
@@ -33,10 +32,8 @@ final class VirtualClusterExecutor extends ClusterCommandExecutor {
     JedisCluster newClientWithoutBuilder() {
         JedisCluster client = new JedisCluster(provider, maxAttempts, NO_LIMIT);
         try {
-            Field executor = UnifiedJedis.class.getDeclaredField("executor");
-            executor.setAccessible(true);
-            executor.set(client, this);
-        } catch (ReflectiveOperationException e) {
+            new Reflected(client).setFinal("executor", this, "A simulated JedisCluster before Jedis 7");
+        } catch (IllegalStateException e) {
             client.close();
             throw new IllegalStateException(
                     "Failed to set the executor of " + Libraries.describe("Jedis", JedisCluster.class), e);

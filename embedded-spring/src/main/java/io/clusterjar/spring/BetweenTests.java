@@ -28,7 +28,7 @@ import io.clusterjar.RedisDeployment;
  *       restarts the listeners that an error has cancelled, unless the application has removed or replaced them. A
  *       replacement is a newer listener of the same stream and group. A listener that a clock jump has moved into the
  *       future continues from the present. After a fault before the context's first cleanup, every cancelled listener
- *       counts as failed.
+ *       counts as failed. So does a listener that is cancelled during a poll that began before that cleanup.
  * </ul>
  *
  * <p>A failover, a slot move or {@code CLIENT KILL} counts as a fault here. After other tests, the connections stay as

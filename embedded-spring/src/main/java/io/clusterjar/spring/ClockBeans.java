@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.recovery.Reflected;
 import io.lettuce.core.resource.ClientResources;
 import java.time.Clock;
 import java.util.Map;
@@ -84,9 +85,8 @@ final class ClockBeans {
                 LettuceClientConfiguration client = factory.getClientConfiguration();
                 ClientResources own = client.getClientResources().orElseGet(() -> createResources(name));
                 ClientResources onClock = deployment.get().clock().lettuceResources(own);
-                fields.setPropertyValue(
-                        "clientConfiguration",
-                        Proxies.overriding(client, Map.of("getClientResources", Optional.of(onClock))));
+                Object adjusted = Proxies.overriding(client, Map.of("getClientResources", Optional.of(onClock)));
+                new Reflected(factory).setFinal("clientConfiguration", adjusted, LETTUCE_PROPERTY + "=true");
             }
             return bean;
         }

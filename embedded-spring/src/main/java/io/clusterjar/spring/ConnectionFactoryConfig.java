@@ -5,6 +5,7 @@ import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.SeedAddress;
+import io.clusterjar.frameworks.recovery.Reflected;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -86,7 +87,8 @@ final class ConnectionFactoryConfig {
                 ? ClientTls.Lettuce.adjust(client, deployment, hasBundle)
                 : ClientTls.Jedis.adjust(client, deployment, hasBundle);
         if (adjusted != null) {
-            fields.setPropertyValue("clientConfiguration", adjusted);
+            new Reflected(fields.getWrappedInstance())
+                    .setFinal("clientConfiguration", adjusted, "Applying the deployment's TLS settings");
         }
     }
 

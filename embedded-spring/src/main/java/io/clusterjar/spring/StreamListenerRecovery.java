@@ -81,10 +81,9 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
     @Override
     public void beforeCleanup(boolean afterFault) {
         clockBeforeCleanupMs = nowMs();
-        for (StreamListenerTask listener : StreamListenerTask.of(bean)) {
-            listener.watch();
-            if (known == null && (afterFault || contextPaused)) { // Nothing has recorded why it was cancelled.
-                listener.setFailed(listener.isCancelled());
+        for (StreamListenerTask listener : StreamListenerTask.watch(bean)) {
+            if (known == null && (afterFault || contextPaused) && listener.isCancelled()) {
+                listener.setFailed(true); // Nothing has recorded why it was cancelled.
             }
         }
     }
@@ -124,8 +123,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         }
         boolean afterPause = contextPaused;
         contextPaused = false;
-        List<StreamListenerTask> all = StreamListenerTask.of(bean);
-        all.forEach(StreamListenerTask::watch);
+        List<StreamListenerTask> all = StreamListenerTask.watch(bean);
         if (afterPause) {
             markSkipped(all);
         }
@@ -234,8 +232,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
 
     /** Returns true if the listener has an address of the deployment, or has followed a jump of its clock. */
     private boolean isLocal(StreamListenerTask listener) {
-        Reflected factory = listener.container().field("template").field("connectionFactory");
-        return !ConnectionFactoryRecovery.hasOtherAddress(factory.as(Object.class), deployment)
+        return !ConnectionFactoryRecovery.hasOtherAddress(StreamPolls.factoryOf(listener.container()), deployment)
                 || (listener.isAheadOf(nowMs() + 1) && !listener.isAheadOf(clockBeforeCleanupMs + 1));
     }
 

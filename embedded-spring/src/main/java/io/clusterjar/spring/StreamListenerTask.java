@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.frameworks.recovery.Reflected;
+import java.lang.invoke.MethodHandles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -14,54 +15,76 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.redis.connection.stream.ByteRecord;
 import org.springframework.data.redis.connection.stream.Consumer;
 import org.springframework.data.redis.connection.stream.ReadOffset;
+import org.springframework.data.redis.connection.stream.Record;
+import org.springframework.data.redis.connection.stream.StreamOffset;
+import org.springframework.data.redis.stream.StreamListener;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.data.redis.stream.Task;
+import org.springframework.util.ErrorHandler;
 
 /**
  * The polling task of one stream listener, with the state that Spring Data does not expose. After {@link #watch}, the
  * task's reads and errors pass through this object. The task's thread and the cleanup share it.
  */
-final class StreamListenerTask implements Function<ReadOffset, List<?>>, Predicate<Throwable> {
+final class StreamListenerTask {
     private static final Pattern ENTRY_ID = Pattern.compile("(\\d{1,18})-\\d+");
-    private static final String CANCELS = "cancelSubscriptionOnError";
-    private static final String READ = "readFunction";
 
     private final Task task;
-    private final Function<ReadOffset, List<?>> read;
-    private final Reflected cancels;
+    private final Function<ReadOffset, List<ByteRecord>> read;
+    private final byte[] key;
+    private final StreamListener<Object, Record<Object, ?>> handler;
+    private final Predicate<Throwable> cancels;
+    private final ErrorHandler errorHandler;
+    private volatile boolean watched;
     private @Nullable Thread reader;
 
     /** True if the task has ended, or is about to, although the application has not cancelled it. */
     private volatile boolean failed;
+
+    /** True during a poll that began before the interception. Its errors are unknown, so a cancellation is one. */
+    private volatile boolean inUnseenPoll;
 
     private volatile @Nullable Throwable error;
     private volatile long cleanupAtMs = Long.MAX_VALUE;
     private final AtomicLong reads = new AtomicLong();
     private volatile BooleanSupplier replaced = () -> false;
 
-    @SuppressWarnings("unchecked") // The type of Spring's field.
-    private StreamListenerTask(Task task) {
+    @SuppressWarnings("unchecked") // The types of Spring's fields.
+    StreamListenerTask(Task task) {
         this.task = task;
-        read = field(READ).as(Function.class);
-        cancels = field(CANCELS);
+        Reflected fields = new Reflected(task);
+        read = fields.field("readFunction").as(Function.class);
+        key = new Reflected(read).fieldOfType(byte[].class).as(byte[].class);
+        handler = fields.field("listener").as(StreamListener.class);
+        cancels = fields.field("cancelSubscriptionOnError").as(Predicate.class);
+        errorHandler = fields.field("errorHandler").as(ErrorHandler.class);
     }
 
     /** Returns the listeners of a container, or that of a subscription. Other objects, such as mocks, have none. */
     static List<StreamListenerTask> of(Reflected owner) {
+        return tasksOf(owner).stream().map(StreamPolls::listenerOf).toList();
+    }
+
+    static List<Task> tasksOf(Reflected owner) {
         if (owner.isA("TaskSubscription")) {
-            Reflected task = owner.field("task");
-            return List.of(
-                    task.field(READ).value() instanceof StreamListenerTask watched
-                            ? watched
-                            : new StreamListenerTask(task.as(Task.class)));
+            return List.of(owner.field("task").as(Task.class));
         }
         return owner.isA("DefaultStreamMessageListenerContainer")
                 ? owner.field("subscriptions").elements().stream()
-                        .flatMap(it -> of(it).stream())
+                        .flatMap(it -> tasksOf(it).stream())
                         .toList()
                 : List.of();
+    }
+
+    /** Returns the listeners, which from now on distinguish a cancellation by an error from one by the application. */
+    static List<StreamListenerTask> watch(Reflected owner) {
+        of(owner).stream().findFirst().ifPresent(it -> StreamPolls.install(it.container()));
+        List<StreamListenerTask> listeners = of(owner);
+        listeners.forEach(it -> it.watched = true);
+        return listeners;
     }
 
     /** Returns all listeners of a container, or of a subscription's container. */
@@ -78,28 +101,71 @@ final class StreamListenerTask implements Function<ReadOffset, List<?>>, Predica
     }
 
     byte[] key() {
-        return new Reflected(read).fieldOfType(byte[].class).as(byte[].class);
+        return key;
     }
 
-    /** Begins to distinguish a cancellation by an error from one by the application. */
-    void watch() {
-        new Reflected(task).set(CANCELS, this);
-        new Reflected(task).set(READ, this);
+    /** Returns true if the argument of a read consists of this task's own key and offset objects. */
+    @SuppressWarnings("ReferenceEquality") // Other tasks can have equal ones.
+    boolean owns(StreamOffset<?> stream) {
+        return stream.getKey() == key && stream.getOffset() == offset();
     }
 
-    @Override
-    public boolean test(Throwable thrown) {
-        boolean cancelled = cancels.call("test", thrown).isTrue();
-        if (cancelled && !isCancelled()) {
-            failed = true;
+    /** Replaces an offset object that another task shares with an equal one, unless the task has advanced. */
+    void copyOffset(ReadOffset shared) {
+        Object state = field("pollState").as(Object.class);
+        try {
+            MethodHandles.privateLookupIn(state.getClass(), MethodHandles.lookup())
+                    .findVarHandle(state.getClass(), "currentOffset", ReadOffset.class)
+                    .compareAndSet(state, shared, ReadOffset.from(shared.getOffset()));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("This version of Spring Data Redis is not supported: " + e, e);
         }
+    }
+
+    void onIntercept() {
+        inUnseenPoll = task.getState() == Task.State.RUNNING;
+    }
+
+    /** Reads and delivers one batch as Spring's {@code StreamPollTask} does, which does not record why it cancels. */
+    @SuppressWarnings("unchecked") // The handler accepts what the task converts.
+    void poll(StreamPolls polls) {
+        inUnseenPoll = false;
+        List<ByteRecord> entries;
+        try {
+            entries = polls.connected(this::readEntries);
+        } catch (RuntimeException e) {
+            handleError(e);
+            return;
+        }
+        for (ByteRecord entry : entries) {
+            try {
+                field("pollState").call("updateReadOffset", entry.getId().getValue());
+                handler.onMessage(
+                        new Reflected(task).call("convertRecord", entry).as(Record.class));
+            } catch (RuntimeException e) {
+                if (handleError(e)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Returns true if the error has cancelled the task. */
+    private boolean handleError(RuntimeException thrown) {
+        boolean cancelled = cancels.test(thrown);
+        if (cancelled) {
+            if (watched && !isCancelled()) {
+                failed = true;
+            }
+            task.cancel();
+        }
+        errorHandler.handleError(thrown);
         return cancelled;
     }
 
-    @Override
-    public List<?> apply(ReadOffset ignored) {
+    private List<ByteRecord> readEntries() {
         try {
-            List<?> entries = cancelIfReplaced() ? List.of() : read.apply(beginRead());
+            List<ByteRecord> entries = cancelIfReplaced() ? List.of() : read.apply(beginRead());
             // A group has delivered its entries to no other listener.
             return cancelIfReplaced() && consumer().isEmpty() ? List.of() : entries;
         } catch (RuntimeException e) {
@@ -174,11 +240,14 @@ final class StreamListenerTask implements Function<ReadOffset, List<?>>, Predica
     }
 
     boolean hasFailed() {
-        return failed;
+        return failed || (watched && inUnseenPoll && isCancelled());
     }
 
     void setFailed(boolean failed) {
         this.failed = failed;
+        if (isCancelled()) {
+            inUnseenPoll = false;
+        }
     }
 
     /** Returns true if the listener would skip an entry that is added now, as after a test with a clock jump. */
@@ -195,11 +264,7 @@ final class StreamListenerTask implements Function<ReadOffset, List<?>>, Predica
 
     /** Returns true if both have the same consumer, if any, and the same class of handler. */
     boolean isTwinOf(StreamListenerTask other) {
-        return consumer().equals(other.consumer())
-                && field("listener")
-                        .as(Object.class)
-                        .getClass()
-                        .isInstance(other.field("listener").value());
+        return consumer().equals(other.consumer()) && handler.getClass().isInstance(other.handler);
     }
 
     private Optional<Consumer> consumer() {

@@ -9,8 +9,10 @@ import io.clusterjar.spring.EmbeddedRedisStandalone;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ReadFrom;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +43,13 @@ import org.springframework.data.redis.connection.stream.StreamReadOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
+import org.springframework.data.redis.serializer.RedisSerializer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamMessageListenerContainerOptions;
+import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamReadRequest;
 import org.springframework.data.redis.stream.Subscription;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** A cleanup repairs what a test has broken, and changes nothing else in the application. */
 class UnchangedApplicationTest {
@@ -160,6 +165,74 @@ class UnchangedApplicationTest {
         cleanUp();
 
         assertThat(threadOfNextEntry()).isEqualTo("orders-2");
+    }
+
+    @Test
+    void shouldWriteNoFinalFieldWhenItRecoversAListener() throws Exception {
+        startWithListener().getAutowireCapableBeanFactory().initializeBean(container, "container");
+        Object task = ReflectionTestUtils.getField(listen(), "task");
+        List<Object> before = finalFieldsOf(task);
+        redis.node(1).pause();
+
+        cleanUp();
+
+        assertThat(finalFieldsOf(task)).isNotEmpty().isEqualTo(before);
+    }
+
+    private static List<Object> finalFieldsOf(Object object) {
+        return Arrays.stream(object.getClass().getDeclaredFields())
+                .filter(field -> Modifier.isFinal(field.getModifiers()))
+                .map(field -> ReflectionTestUtils.getField(object, field.getName()))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRestartAListenerOnlyWhenTheErrorOfItsHandlerHasCancelledIt(boolean cancelOnError) throws Exception {
+        ApplicationContext context = startWithListener();
+        Supervisor supervisor = context.getBean(Supervisor.class);
+        var request = StreamReadRequest.builder(StreamOffset.fromStart("audit"))
+                .cancelOnError(error -> cancelOnError)
+                .errorHandler(error -> {
+                    received.add(error.getMessage());
+                    supervisor.current.cancel();
+                })
+                .build();
+        supervisor.current = container.register(request, entry -> {
+            throw new IllegalStateException("rejected");
+        });
+        context.getAutowireCapableBeanFactory().initializeBean(supervisor.current, "audit");
+        cleanUp();
+        redis.node(0).execute("XADD", "audit", "*", "item", "book");
+        assertThat(received.poll(30, TimeUnit.SECONDS)).isEqualTo("rejected");
+        redis.await().until("the listener has ended", () -> !supervisor.current.isActive());
+
+        cleanUp();
+
+        assertThat(supervisor.current.isActive()).isEqualTo(cancelOnError);
+        assertThat(received).isEmpty();
+    }
+
+    @Test
+    void shouldDeliverToEachListenerWhenTheyShareTheirKeyAndOffsetObjects() throws Exception {
+        start(context -> context.registerBean(StreamMessageListenerContainer.class, () -> {
+            StreamMessageListenerContainer<byte[], MapRecord<byte[], byte[], byte[]>> binary =
+                    StreamMessageListenerContainer.create(
+                            factory,
+                            StreamMessageListenerContainerOptions.builder()
+                                    .serializer(RedisSerializer.byteArray())
+                                    .build());
+            var stream = StreamOffset.fromStart(new byte[] {'s'});
+            binary.receive(stream, entry -> received.add("first"));
+            binary.receive(stream, entry -> received.add("second"));
+            binary.start();
+            return binary;
+        }));
+
+        redis.node(0).execute("XADD", "s", "*", "item", "book");
+
+        assertThat(Arrays.asList(received.poll(30, TimeUnit.SECONDS), received.poll(30, TimeUnit.SECONDS)))
+                .containsExactlyInAnyOrder("first", "second");
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -60,11 +61,28 @@ public record Reflected(@Nullable Object value) {
                 .orElse(type.getSimpleName()));
     }
 
+    /** Writes a field that is not final. */
     public void set(String name, @Nullable Object newValue) {
+        Field field = requireField(name);
+        if (Modifier.isFinal(field.getModifiers())) {
+            throw failure(new IllegalAccessException(qualified(name) + " is final"));
+        }
+        try {
+            field.set(value, newValue);
+        } catch (IllegalAccessException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Writes a final field for the named feature. From JDK 26, the JVM warns or refuses, so no cleanup uses this. */
+    public void setFinal(String name, Object newValue, String feature) {
         try {
             requireField(name).set(value, newValue);
         } catch (IllegalAccessException e) {
-            throw failure(e);
+            throw new IllegalStateException(
+                    feature + " requires a write to the final field " + qualified(name)
+                            + ", which this JVM refuses. Start it with --enable-final-field-mutation=ALL-UNNAMED",
+                    e);
         }
     }
 

@@ -1,0 +1,180 @@
+package io.clusterjar.spring;
+
+import io.clusterjar.frameworks.recovery.Reflected;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.AbstractList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.RedisClusterConnection;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisSentinelConnection;
+import org.springframework.data.redis.connection.stream.StreamOffset;
+import org.springframework.data.redis.core.RedisTemplate;
+import org.springframework.data.redis.stream.Task;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The connection factory of a stream container's private template, which passes each poll to its {@link
+ * StreamListenerTask}. All other collaborators of a task are in final fields, and JDK 26 warns about a write to those.
+ *
+ * <p>A task first gets a placeholder for a connection, because only the arguments of its read identify it. {@link
+ * StreamListenerTask#poll} then repeats the read with a real connection. Thread-safe.
+ */
+final class StreamPolls implements RedisConnectionFactory {
+    private final Reflected container;
+    private final RedisConnectionFactory factory;
+    private final Map<Task, StreamListenerTask> listeners = new LinkedHashMap<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // It has a value only during a read.
+    private final ThreadLocal<Boolean> connects = new ThreadLocal<>();
+
+    private StreamPolls(Reflected container) {
+        this.container = container;
+        factory = factoryOf(container);
+    }
+
+    /** Intercepts the next polls of a container, and forgets its removed listeners. Idempotent. */
+    static void install(Reflected container) {
+        if (templateOf(container).getConnectionFactory() instanceof StreamPolls polls) {
+            polls.forgetRemoved();
+        } else {
+            new StreamPolls(container).intercept();
+        }
+    }
+
+    /** Returns the listener of a task. It is always the same object once the container's polls are intercepted. */
+    static StreamListenerTask listenerOf(Task task) {
+        StreamListenerTask created = new StreamListenerTask(task);
+        return templateOf(created.container()).getConnectionFactory() instanceof StreamPolls polls
+                ? polls.register(task)
+                : created;
+    }
+
+    /** Returns the factory that the application has given to a container. */
+    static RedisConnectionFactory factoryOf(Reflected container) {
+        RedisConnectionFactory current = templateOf(container).getRequiredConnectionFactory();
+        return current instanceof StreamPolls polls ? polls.factory : current;
+    }
+
+    private static RedisTemplate<?, ?> templateOf(Reflected container) {
+        return container.field("template").as(RedisTemplate.class);
+    }
+
+    private synchronized void intercept() {
+        templateOf(container).setConnectionFactory(this);
+        StreamListenerTask.tasksOf(container).forEach(task -> register(task).onIntercept());
+    }
+
+    private synchronized StreamListenerTask register(Task task) {
+        return listeners.computeIfAbsent(task, StreamListenerTask::new);
+    }
+
+    private synchronized void forgetRemoved() {
+        List<Task> current = StreamListenerTask.tasksOf(container);
+        listeners.keySet().removeIf(task -> !task.isActive() && !current.contains(task));
+    }
+
+    /** Runs a read of the container's template with a real connection. */
+    <T> T connected(Supplier<T> read) {
+        connects.set(true);
+        try {
+            return read.get();
+        } finally {
+            connects.remove();
+        }
+    }
+
+    @Override
+    public RedisConnection getConnection() {
+        if (connects.get() != null) {
+            return factory.getConnection();
+        }
+        return (RedisConnection) Proxy.newProxyInstance(
+                RedisConnection.class.getClassLoader(), new Class<?>[] {RedisConnection.class}, this::onCall);
+    }
+
+    private @Nullable Object onCall(Object placeholder, Method method, Object[] arguments) {
+        return switch (method.getName()) {
+            case "streamCommands" -> placeholder;
+            case "isPipelined" -> false;
+            case "close" -> null;
+            case "xRead", "xReadGroup" -> onRead(method, arguments);
+            default -> forward(method, arguments);
+        };
+    }
+
+    private @Nullable Object onRead(Method method, Object[] arguments) {
+        List<StreamListenerTask> readers = readersOf(((StreamOffset<?>[]) arguments[arguments.length - 1])[0]);
+        return switch (readers.size()) {
+            case 0 -> forward(method, arguments);
+            case 1 -> new DeferredPoll(readers.get(0));
+            default -> List.of(); // The task polls again, with an offset object of its own.
+        };
+    }
+
+    private synchronized List<StreamListenerTask> readersOf(StreamOffset<?> stream) {
+        StreamListenerTask.tasksOf(container).forEach(this::register);
+        List<StreamListenerTask> readers =
+                listeners.values().stream().filter(it -> it.owns(stream)).toList();
+        if (readers.size() > 1) {
+            readers.forEach(it -> it.copyOffset(stream.getOffset()));
+        }
+        return readers;
+    }
+
+    private @Nullable Object forward(Method method, Object[] arguments) {
+        try (RedisConnection connection = factory.getConnection()) {
+            return ReflectionUtils.invokeMethod(method, connection, arguments);
+        }
+    }
+
+    @Override
+    public RedisClusterConnection getClusterConnection() {
+        return factory.getClusterConnection();
+    }
+
+    @Override
+    public RedisSentinelConnection getSentinelConnection() {
+        return factory.getSentinelConnection();
+    }
+
+    @Override
+    public boolean getConvertPipelineAndTxResults() {
+        return factory.getConvertPipelineAndTxResults();
+    }
+
+    @Override
+    public @Nullable DataAccessException translateExceptionIfPossible(RuntimeException e) {
+        return factory.translateExceptionIfPossible(e);
+    }
+
+    /** An empty reply that polls at its first use. The placeholder would wrap a Kotlin handler's checked exception. */
+    private final class DeferredPoll extends AbstractList<Object> {
+        private final StreamListenerTask listener;
+        private boolean polled;
+
+        DeferredPoll(StreamListenerTask listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public int size() {
+            if (!polled) {
+                polled = true;
+                listener.poll(StreamPolls.this);
+            }
+            return 0;
+        }
+
+        @Override
+        public Object get(int index) {
+            throw new IndexOutOfBoundsException(index);
+        }
+    }
+}
