@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterjar.cli.api.Json;
+import io.clusterjar.testing.ProcessExit;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -272,6 +275,33 @@ class UpCommandTest {
             assertThat(file).exists();
 
             Files.writeString(file, Json.write(state.put("startedAtMs", startedAtMs - 60_000)));
+            assertThat(run("status").fails(1)).contains("ended without cleaning up");
+            assertThat(file).doesNotExist();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
+    void shouldDeleteTheStateFileWhenItsProcessIsAZombie() throws IOException {
+        Path file = Files.createDirectories(home).resolve("default.json");
+        Process parent = new ProcessBuilder("sh", "-c", "tail -f /dev/null & exec cat").start();
+        try (OutputStream in = parent.getOutputStream();
+                Socket reserved = new Socket()) {
+            // The echo proves that cat, which reaps no child, has replaced the shell.
+            in.write('\n');
+            in.flush();
+            assertThat(parent.getInputStream().read()).isNotNegative();
+            ProcessHandle zombie = parent.children().findFirst().orElseThrow();
+            zombie.destroyForcibly();
+            ProcessExit.await(zombie);
+            assertThat(Path.of("/proc/" + zombie.pid())).exists();
+            reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+            ObjectNode state = Json.object()
+                    .put("url", "http://127.0.0.1:" + reserved.getLocalPort())
+                    .put("token", "t")
+                    .put("pid", zombie.pid());
+            Files.writeString(file, Json.write(state));
+
             assertThat(run("status").fails(1)).contains("ended without cleaning up");
             assertThat(file).doesNotExist();
         }

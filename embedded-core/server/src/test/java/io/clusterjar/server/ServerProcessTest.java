@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.testing.FreePorts;
+import io.clusterjar.testing.ProcessExit;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -244,7 +245,7 @@ class ServerProcessTest {
             } finally {
                 daemon.destroy();
             }
-            daemon.onExit().get(60, TimeUnit.SECONDS);
+            ProcessExit.await(daemon);
             assertThat(directory.resolve("daemon.pid")).doesNotExist();
         }
     }
@@ -269,7 +270,7 @@ class ServerProcessTest {
             } finally {
                 daemon.destroy();
             }
-            daemon.onExit().get(60, TimeUnit.SECONDS);
+            ProcessExit.await(daemon);
         }
     }
 

@@ -3,6 +3,7 @@ package io.clusterjar.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterjar.testing.ProcessExit;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,7 +69,7 @@ class TutorialTest {
     @AfterEach
     void end() {
         daemons.values().forEach(ProcessHandle::destroyForcibly);
-        daemons.values().forEach(daemon -> daemon.onExit().join()); // a daemon holds its ports until it exits
+        daemons.values().forEach(ProcessExit::await); // a daemon holds its ports until it exits
     }
 
     /** Waits until each parent process has exited and its daemon is serving. After a failure, the others still end. */
@@ -262,7 +263,7 @@ class TutorialTest {
                 assertThatThrownBy(() -> call(first, "DEBUG", "SEGFAULT")).isInstanceOf(JedisConnectionException.class);
             });
             ProcessHandle crashed = daemons.remove(first);
-            await("the first process is gone", () -> !crashed.isAlive());
+            ProcessExit.await(crashed);
             int promoted = awaitPromotedReplica(ports);
             assertThat(log(promoted))
                     .containsPattern(
@@ -376,7 +377,7 @@ class TutorialTest {
         for (int port : ports) {
             cli("-p", Integer.toString(port), "shutdown", "nosave");
         }
-        await("all have ended", () -> daemons.values().stream().noneMatch(ProcessHandle::isAlive));
+        daemons.values().forEach(ProcessExit::await);
 
         try (Stream<Path> left = Files.list(directory)) {
             assertThat(left.map(file -> file.getFileName().toString().replaceAll("\\d+", "*"))

@@ -14,6 +14,7 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.testing.OtherJvm;
+import io.clusterjar.testing.ProcessExit;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;
@@ -276,7 +277,7 @@ class ProcessEngineTest {
             ProcessHandle server = ProcessHandle.of(Long.parseLong(line.substring("process_id:".length())))
                     .orElseThrow();
             jvm.destroyForcibly();
-            assertThat(server.onExit()).succeedsWithin(Duration.ofSeconds(10));
+            ProcessExit.await(server);
         } finally {
             jvm.destroyForcibly();
         }

@@ -3,6 +3,7 @@ package io.clusterjar.cli.api;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.Processes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -44,7 +45,7 @@ public record StateFile(String name, Path path, URI url, String token, long pid,
 
     /** Returns false if the process is gone or its ID has been reused. A process that does not respond is live. */
     boolean isLive() {
-        Optional<ProcessHandle> process = ProcessHandle.of(pid).filter(ProcessHandle::isAlive);
+        Optional<ProcessHandle> process = ProcessHandle.of(pid).filter(Processes::isRunning);
         if (process.isEmpty()) {
             return false;
         }

@@ -1,6 +1,7 @@
 package io.clusterjar.cli.up;
 
 import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.Processes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +72,7 @@ final class ChildProcess implements AutoCloseable {
 
     private static List<ProcessHandle> withDescendants(List<ProcessHandle> roots) {
         return roots.stream()
-                .filter(ProcessHandle::isAlive)
+                .filter(Processes::isRunning)
                 .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
                 .distinct()
                 .toList();
@@ -80,7 +81,7 @@ final class ChildProcess implements AutoCloseable {
     private boolean awaitExit(List<ProcessHandle> tree, Duration timeout) {
         long deadlineNs = System.nanoTime() + timeout.toNanos();
         try {
-            while (process.isAlive() || tree.stream().anyMatch(ProcessHandle::isAlive)) {
+            while (process.isAlive() || tree.stream().anyMatch(Processes::isRunning)) {
                 if (System.nanoTime() - deadlineNs >= 0) {
                     return false;
                 }

@@ -96,6 +96,23 @@ class LaunchTest {
         }
     }
 
+    /** The descendant remains a zombie where process 1 reaps no orphans. */
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
+    void shouldNotWaitForTheGracePeriodWhenAnOrphanHasExited() throws IOException {
+        Duration grace = Duration.ofSeconds(30);
+        ProcessBuilder parent = new ProcessBuilder("sh", "-c", "tail -f /dev/null & echo waiting; exec cat");
+        try (ChildProcess child = ChildProcess.start(parent);
+                BufferedReader out = child.process().inputReader(UTF_8)) {
+            assertThat(out.readLine()).isEqualTo("waiting");
+            long startNs = System.nanoTime();
+
+            child.end(Duration.ZERO, grace);
+
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(grace);
+        }
+    }
+
     @Test
     void shouldNotTerminateTheProcessWhenItExitsDuringTheWait() throws IOException {
         // The process is still starting when the wait begins.

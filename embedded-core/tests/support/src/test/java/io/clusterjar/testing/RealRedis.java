@@ -194,11 +194,7 @@ public final class RealRedis implements AutoCloseable {
         processes.forEach(ProcessHandle::destroyForcibly);
         try {
             String log = ended ? log() : "";
-            for (ProcessHandle handle : processes) {
-                handle.onExit()
-                        .orTimeout(START_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                        .join();
-            }
+            processes.forEach(ProcessExit::await);
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
                     Files.deleteIfExists(file);
