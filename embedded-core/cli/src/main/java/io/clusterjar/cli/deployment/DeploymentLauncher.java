@@ -10,10 +10,12 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.Twemproxy;
 import io.clusterjar.cli.support.CommandException;
+import io.clusterjar.cli.support.PortProbe;
 import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.frameworks.DeploymentDescription;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -40,14 +42,21 @@ public final class DeploymentLauncher {
      * Starts on the ports of the options. Where the options have none, it uses the preferred ports if they are free,
      * and otherwise any free ports.
      *
-     * @param warnings receives a message if the preferred ports are in use
+     * @param warnings receives a message if the preferred ports are in use, or another program shares an explicit port
      */
     public RedisDeployment startPreferring(int port, int sentinelPort, Consumer<String> warnings) {
         requireNonNull(warnings, "warnings");
         DeploymentDescription preferred = onPorts(port, sentinelPort);
         DeploymentDescription fallback = onPorts(FREE_PORTS, FREE_PORTS);
+        List<Integer> explicitPorts = fixedPorts(fallback);
+        List<PortProbe.Listener> others = PortProbe.findListeners(fixedPorts(preferred));
         RedisDeployment deployment;
         try {
+            for (PortProbe.Listener other : others) {
+                if (!explicitPorts.contains(other.port())) {
+                    throw new PortInUseException(other.description());
+                }
+            }
             deployment = startNodes(preferred);
         } catch (PortInUseException e) {
             if (fallback.equals(preferred)) {
@@ -56,7 +65,29 @@ public final class DeploymentLauncher {
             deployment = startNodes(fallback);
             warnings.accept(e.reason + "; using free ports instead");
         }
+        others.stream()
+                .filter(other -> explicitPorts.contains(other.port()))
+                .forEach(other -> warnings.accept(other.warning()));
         return withProxy(deployment);
+    }
+
+    /** Returns the ports of the nodes and sentinels. A description counts the nodes only for its option "ports". */
+    private List<Integer> fixedPorts(DeploymentDescription declared) {
+        int[] ports = declared.get("port") instanceof Integer first ? new int[] {first} : null;
+        return withTwemproxyMasters(declared).with("ports", "--port", ports).fixedPorts();
+    }
+
+    private DeploymentDescription withTwemproxyMasters(DeploymentDescription declared) {
+        Path twemproxy = options.twemproxy;
+        if (twemproxy == null) {
+            return declared;
+        }
+        try {
+            int masters = Twemproxy.config(twemproxy).servers();
+            return declared.with("masters", "--twemproxy: servers", masters);
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            throw new UsageException(firstLine(e));
+        }
     }
 
     private DeploymentDescription onPorts(int port, int sentinelPort) {
@@ -67,14 +98,7 @@ public final class DeploymentLauncher {
 
     private RedisDeployment startNodes(DeploymentDescription declared) {
         try {
-            Path twemproxy = options.twemproxy;
-            DeploymentBuilder<?> builder = twemproxy == null
-                    ? declared.builder()
-                    : declared.with(
-                                    "masters",
-                                    "--twemproxy: servers",
-                                    Twemproxy.config(twemproxy).servers())
-                            .builder();
+            DeploymentBuilder<?> builder = withTwemproxyMasters(declared).builder();
             customizer.accept(builder);
             return builder.start();
         } catch (IllegalArgumentException e) {
@@ -120,6 +144,11 @@ public final class DeploymentLauncher {
         private static final long serialVersionUID = 1L;
 
         private final String reason;
+
+        PortInUseException(String reason) {
+            super(reason);
+            this.reason = reason;
+        }
 
         PortInUseException(String reason, Throwable cause) {
             super(reason + "; choose other ports with --port, or for sentinels with --sentinel-port", cause);

@@ -12,6 +12,7 @@ import io.clusterjar.cli.deployment.Supervisor;
 import io.clusterjar.cli.support.Browser;
 import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
+import io.clusterjar.cli.support.PortProbe;
 import io.clusterjar.cli.support.ShutdownGuard;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.cli.support.UsageException;
@@ -245,8 +246,11 @@ public final class UpCommand implements Callable<Integer> {
             }
         });
         return launcher.startPreferring(
-                DeploymentOptions.DEFAULT_PORT, DeploymentOptions.DEFAULT_SENTINEL_PORT, warning -> context.err()
-                        .println("clusterjar: " + Text.line(warning)));
+                DeploymentOptions.DEFAULT_PORT, DeploymentOptions.DEFAULT_SENTINEL_PORT, this::warn);
+    }
+
+    private void warn(String warning) {
+        context.err().println("clusterjar: " + Text.line(warning));
     }
 
     private ControlServer startServer(RedisDeployment deployment) {
@@ -256,7 +260,10 @@ public final class UpCommand implements Callable<Integer> {
                 builder.host(apiHost);
             }
             allowedHosts.forEach(builder::allowHost);
-            return builder.start();
+            List<PortProbe.Listener> others = PortProbe.findListeners(List.of(apiPort));
+            ControlServer server = builder.start();
+            others.forEach(other -> warn(other.warning()));
+            return server;
         } catch (IllegalArgumentException e) {
             throw new UsageException("cannot start the control API: " + e.getMessage());
         } catch (UncheckedIOException e) {

@@ -6,7 +6,10 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,19 @@ class DeploymentLauncherTest {
                 RedisDeployment deployment = launcher.startPreferring(0, taken.getLocalPort(), warnings::add)) {
             assertThat(((EmbeddedSentinel) deployment).sentinel(0).port()).isNotEqualTo(taken.getLocalPort());
             assertThat(warnings).hasSize(1);
+        }
+    }
+
+    @Test
+    void shouldUseFreePortsWhenThePreferredPortIsBoundWithoutListening() throws IOException {
+        CommandLine.populateCommand(options, "--standalone");
+        try (SocketChannel taken = SocketChannel.open(StandardProtocolFamily.INET)) {
+            taken.bind(new InetSocketAddress("127.0.0.1", 0));
+            int port = taken.socket().getLocalPort();
+            try (RedisDeployment deployment = launcher.startPreferring(port, 0, warnings::add)) {
+                assertThat(deployment.node(0).port()).isNotEqualTo(port);
+                assertThat(warnings).singleElement().asString().containsIgnoringCase("cannot listen on");
+            }
         }
     }
 
