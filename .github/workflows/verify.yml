@@ -17,32 +17,32 @@ jobs:
     container:
       image: debian:12
       # Tests create network and mount namespaces. Docker's AppArmor profile forbids mounts.
-      options: --cap-add SYS_ADMIN --cap-add NET_ADMIN --security-opt apparmor=unconfined
+      options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 360
     steps:
       # Without git, the checkout is an archive that .ci/stranger cannot clone.
       - run: apt-get update -qq && apt-get install -y -qq git ca-certificates bzip2
       # Maven uses user.home, while the cache and the scripts use HOME.
       - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory '*'
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: |
             25
             17
           cache: maven
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.1.1-0
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: .ci/run --all
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: verify
@@ -57,14 +57,14 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
           cache: maven
       - run: mvn -B -T2 verify
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: quick-${{ matrix.os }}
@@ -75,6 +75,7 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: debian:12
+      options: --init
       env:
         CLUSTERJAR_TEST_SERVERS: required
     timeout-minutes: 120
@@ -82,13 +83,13 @@ jobs:
       - run: apt-get update -qq && apt-get install -y -qq ca-certificates bzip2
       # Maven uses user.home, while the cache and the scripts use HOME.
       - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
           cache: maven
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-version: 2.1.1-0
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -102,7 +103,7 @@ jobs:
           -Dclusterjar.test.seed=${{ github.run_id }}
           -Dclusterjar.test.fuzz.seed=${{ github.run_id }}
           -Dclusterjar.test.lua.seed=${{ github.run_id }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: fuzz
@@ -113,8 +114,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
@@ -126,7 +127,7 @@ jobs:
           echo "Site seeds $seeds" | tee -a "$GITHUB_STEP_SUMMARY"
           mvn -B test -pl embedded-core/edge -am '-Dtest=SiteSimulationTest#shouldBeSafe*' \
             -Dtest.jit= -Dtest.quiet=false -Dtest.timeout.seconds=10000 "-Dclusterjar.test.siteSeeds=$seeds"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: site
@@ -137,17 +138,35 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
           cache: maven
       - run: .ci/newest-clients
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: newest-clients
+          path: "**/target/surefire-reports"
+
+  newest-jdk:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: latest
+          cache: maven
+      - run: mvn -B -T2 verify
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: newest-jdk
           path: "**/target/surefire-reports"
 
   mutation:
@@ -155,14 +174,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
           cache: maven
       - run: mvn -B test -Ppit -pl embedded-core/engine -am -Dtest=QuorumTest
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: mutation
