@@ -80,7 +80,7 @@
 
     <!-- Run-time dependencies. -->
     <agrona.version>2.6.0</agrona.version>
-    <asm.version>9.9.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <httpcore5.version>5.4.4</httpcore5.version>
     <jackson.version>2.22.3</jackson.version>
     <jctools.version>4.0.7</jctools.version>

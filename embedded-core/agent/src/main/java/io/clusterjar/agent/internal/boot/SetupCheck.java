@@ -62,7 +62,8 @@ public final class SetupCheck {
     /** Returns the message for an installation that has failed. */
     public static String unsupportedJdk(@Nullable Throwable cause) {
         return "clusterjar-agent cannot simulate applications on " + System.getProperty("java.vm.name") + " "
-                + Runtime.version() + ". Run these tests on JDK 17 or 25, or upgrade clusterjar. Cause: " + cause;
+                + Runtime.version() + ", so run these tests on a HotSpot JDK 17 to 27, or upgrade clusterjar (cause: "
+                + String.valueOf(cause).lines().findFirst().orElse("") + ")";
     }
 
     private static String location() {

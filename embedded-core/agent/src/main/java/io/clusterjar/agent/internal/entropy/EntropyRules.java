@@ -37,6 +37,7 @@ public final class EntropyRules {
         rules.visitApplication(visitor);
         rules.visitJdk(visitor, HASHING_JDK_CLASSES);
         rules.onEntry("java/lang/Object.toString()Ljava/lang/String;", OrderHooks.class, "beforeHash");
+        RecordHooks.register(rules);
         registerTableSizes(rules);
         registerGenerators(rules);
         registerHost(rules);

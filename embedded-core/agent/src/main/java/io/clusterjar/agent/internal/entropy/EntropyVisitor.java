@@ -5,6 +5,7 @@ import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.GETSTATIC;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
@@ -101,7 +102,7 @@ final class EntropyVisitor extends ClassVisitor {
         @Override
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
             super.visitFieldInsn(opcode, owner, name, descriptor);
-            if (owner.equals("java/util/ImmutableCollections") && !method.equals("<clinit>")) {
+            if (opcode == GETSTATIC && owner.equals("java/util/ImmutableCollections") && !method.equals("<clinit>")) {
                 if (name.equals("SALT32L")) {
                     call(hooks.salt());
                 } else if (name.equals("REVERSE")) {

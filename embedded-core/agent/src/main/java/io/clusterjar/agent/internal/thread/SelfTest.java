@@ -21,14 +21,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
- * Checks in a short simulation that the patched JDK keeps threads, time and channels inside it. A JDK can have every
- * patched method and still take another path.
+ * Checks in a short simulation that the patched JDK keeps threads, time, channels and identity hashes inside it. A JDK
+ * can have every patched method and still take another path.
  */
 public final class SelfTest {
     private static final long WAIT_MS = 100;
     private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private record Key(Object component) {}
 
     private SelfTest() {}
 
@@ -51,6 +54,8 @@ public final class SelfTest {
                 "Instant.now", () -> Instant.now().toEpochMilli() == process().wallTimeNs() / NANOS_PER_MILLI);
         checks.put("Selector.open", () -> isVirtual(Selector.open()));
         checks.put("SocketChannel.open", () -> isVirtual(SocketChannel.open()));
+        checks.put("the hash code of a list", () -> isRepeatable(() -> List.of(new Object())));
+        checks.put("the hash code of a record", () -> isRepeatable(() -> new Key(new Object())));
         return checks;
     }
 
@@ -83,6 +88,18 @@ public final class SelfTest {
         long startNs = process().nanoTime();
         TimeUnit.MILLISECONDS.sleep(WAIT_MS);
         return process().nanoTime() - startNs >= WAIT_MS * NANOS_PER_MILLI;
+    }
+
+    private static boolean isRepeatable(Supplier<Object> key) throws Exception {
+        int first = hashInNewProcess(key);
+        return hashInNewProcess(key) == first;
+    }
+
+    private static int hashInNewProcess(Supplier<Object> key) throws Exception {
+        CompletableFuture<Integer> hash = new CompletableFuture<>();
+        SimProcess other = process().scheduler().startProcess("hashing");
+        other.start("main", () -> hash.complete(key.get().hashCode()));
+        return hash.get(WAIT_MS, TimeUnit.MILLISECONDS);
     }
 
     private static boolean isVirtual(AutoCloseable channel) throws Exception {

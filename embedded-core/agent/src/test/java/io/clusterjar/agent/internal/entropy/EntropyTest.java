@@ -98,6 +98,11 @@ class EntropyTest {
     }
 
     @Test
+    void shouldHashNestedRecordsAlikeOnEveryJdk() {
+        assertThat(PROBE.call(1, Orders.class, "recordHash", "app-1", "app-2")).containsOnly("682281755");
+    }
+
+    @Test
     void shouldRepeatTheHashInTheTextOfAnObjectWithoutToString() {
         assertThat(PROBE.call(1, Orders.class, "defaultText", "app-1"))
                 .isEqualTo(PROBE.call(1, Orders.class, "defaultText", "app-1"));
@@ -228,6 +233,8 @@ class EntropyTest {
 
     record Key(Color color, Object owner) {}
 
+    record Nested(Key first, Object second, int number, Runnable task, Listener listener, Object absent) {}
+
     interface Shuffled {
         void zeta();
 
@@ -282,6 +289,11 @@ class EntropyTest {
             StringBuilder order = new StringBuilder();
             set.forEach(object -> order.append(objects.indexOf(object)));
             return order.toString();
+        }
+
+        static Object recordHash() {
+            Key key = new Key(Color.BLUE, new Object());
+            return new Nested(key, new Object(), 7, () -> {}, new Listener(), null).hashCode();
         }
 
         static Object immutableOrders() {
