@@ -11,6 +11,7 @@ import io.clusterjar.agent.internal.loader.ProcessExit;
 import io.clusterjar.agent.internal.loader.RegionalDefaults;
 import io.clusterjar.agent.internal.loader.SpringCaches;
 import io.clusterjar.agent.internal.loader.SystemProperties;
+import io.clusterjar.agent.internal.loader.SystemServices;
 import io.clusterjar.agent.internal.net.NetworkRules;
 import io.clusterjar.agent.internal.rewrite.Rules;
 import io.clusterjar.agent.internal.statics.StaticsVisitor;
@@ -50,6 +51,9 @@ final class Concerns {
         ProcessExit.register(rules);
         Finalizers.register(rules);
         Outside.register(rules);
+
+        // Services
+        SystemServices.register(rules);
 
         // The same redirects through reflection
         ReflectiveCalls.register(rules);

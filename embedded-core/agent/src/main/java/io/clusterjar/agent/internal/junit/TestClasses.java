@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
@@ -19,8 +20,9 @@ final class TestClasses {
 
     private TestClasses() {}
 
-    /** Checks the class of a test and, for a nested test, the enclosing ones. */
+    /** Checks a test method, its class and, for a nested test, the enclosing ones. */
     static void check(ExtensionContext test) {
+        checkNotSuspending(test.getRequiredTestMethod());
         for (Class<?> type : classes(test)) {
             for (Method method :
                     AnnotationSupport.findAnnotatedMethods(type, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN)) {
@@ -29,6 +31,8 @@ final class TestClasses {
                         + ". Use @BeforeEach, or move the simulated tests to a class of their own");
             }
             checkConstructors(type);
+            AnnotationSupport.findAnnotatedMethods(type, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN)
+                    .forEach(TestClasses::checkNotSuspending);
             AnnotationSupport.findAnnotatedMethods(type, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)
                     .forEach(TestClasses::checkAfterEach);
         }
@@ -51,8 +55,17 @@ final class TestClasses {
         }
     }
 
+    private static void checkNotSuspending(Method method) {
+        Class<?>[] types = method.getParameterTypes();
+        if (types.length > 0 && types[types.length - 1].getName().equals("kotlin.coroutines.Continuation")) {
+            throw new IllegalArgumentException(method.getName() + "() is a suspend function, which a run cannot call."
+                    + " Remove suspend, and put its body in runBlocking<Unit> { .. }");
+        }
+    }
+
     /** JUnit resolves the other parameters of such a method only after the run. */
     private static void checkAfterEach(Method method) {
+        checkNotSuspending(method);
         for (Parameter parameter : method.getParameters()) {
             if (!RunParameters.supports(parameter.getType())) {
                 throw new IllegalArgumentException("@AfterEach method " + method.getName() + "() cannot take "

@@ -6,6 +6,7 @@ import io.clusterjar.agent.internal.process.Task;
 import io.clusterjar.agent.internal.rewrite.ClassInfo;
 import io.clusterjar.agent.internal.rewrite.Hierarchy;
 import io.clusterjar.agent.internal.rewrite.Origin;
+import java.net.URL;
 import java.security.SecureClassLoader;
 import java.util.Map;
 import java.util.Set;
@@ -109,6 +110,24 @@ public final class ApplicationLoader extends SecureClassLoader {
             ClassPath.Definition definition = classPath.find(name.replace('.', '/'));
             return definition == null ? getParent().loadClass(name) : define(name, definition);
         }
+    }
+
+    /** Serves {@code Class.forName(Module, ..)} and the annotations of packages, which bypass {@link #loadClass}. */
+    @Override
+    protected @Nullable Class<?> findClass(@Nullable String moduleName, String name) {
+        Task task = Task.leave();
+        try {
+            ClassPath.Definition definition = classPath.find(name.replace('.', '/'));
+            return definition == null ? null : define(name, definition);
+        } finally {
+            Task.reenter(task);
+        }
+    }
+
+    /** Serves {@link Module#getResourceAsStream}, which does not search the parent. Kotlin's reflection uses it. */
+    @Override
+    protected @Nullable URL findResource(@Nullable String moduleName, String name) {
+        return getParent().getResource(name);
     }
 
     private Class<?> define(String name, ClassPath.Definition definition) {

@@ -87,7 +87,7 @@ public final class SimProcess {
 
     // ---- threads
 
-    /** Sets the context class loader of the threads that {@link #start} creates. */
+    /** Sets the context class loader of this process' threads, which replaces the system class loader. */
     public void setContextClassLoader(ClassLoader loader) {
         contextClassLoader = loader;
     }
@@ -108,6 +108,9 @@ public final class SimProcess {
 
     /** Makes an unstarted thread a thread of this process. It really starts when the scheduler first picks it. */
     public Task adopt(Thread thread) {
+        if (contextClassLoader != null && ClassLoader.getSystemClassLoader().equals(thread.getContextClassLoader())) {
+            thread.setContextClassLoader(contextClassLoader); // for example, a worker of a ForkJoinPool
+        }
         ObjectHeaders.assignHash(thread, ++startedThreads);
         Task task = new Task(this, thread, startedThreads);
         tasks.add(task);
