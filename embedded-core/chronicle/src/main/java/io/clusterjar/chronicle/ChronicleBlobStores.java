@@ -7,7 +7,7 @@ import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Service provider that stores off-heap values in Chronicle Map, after checking the required JVM flags. Applications
+ * Service provider that stores off-heap values in Chronicle Map, after checking the JDK and its flags. Applications
  * use {@code io.clusterjar.ChronicleStorage} instead of this class. Thread-safe.
  *
  * @since 0.1.0
@@ -22,6 +22,7 @@ public final class ChronicleBlobStores implements BlobStoreProvider {
 
     @Override
     public BlobStore.Opener opener(String directory, long entries, int averageBytes) {
+        JvmFlags.checkJdk();
         JvmFlags.check(moduleOfMap(), !PreparedClass.define());
         System.setProperty(NO_ANALYTICS, "true");
         BackgroundResourceReleaser.releasePendingResources(); // this class cannot initialize during JVM shutdown

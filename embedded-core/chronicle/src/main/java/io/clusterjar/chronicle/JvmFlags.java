@@ -41,6 +41,16 @@ final class JvmFlags {
         }
     }
 
+    /** Throws if the JDK lacks an internal class that every map uses. JDK 26 removed it. */
+    static void checkJdk() {
+        if (Class.forName(Object.class.getModule(), "jdk.internal.ref.Cleaner") == null) {
+            throw new IllegalStateException("Chronicle storage does not work on JDK "
+                    + Runtime.version().feature()
+                    + ", so use JDK 17 to 25 or, if the data has an AOF and fits in the heap, open the same directory"
+                    + " without Chronicle storage and with appendonly yes");
+        }
+    }
+
     /**
      * Checks the requirements for the module {@code user}.
      *

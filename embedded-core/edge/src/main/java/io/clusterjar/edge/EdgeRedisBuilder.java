@@ -8,6 +8,7 @@ import io.clusterjar.edge.internal.backup.BackupSchedule;
 import io.clusterjar.edge.internal.backup.Restore;
 import io.clusterjar.edge.internal.cluster.ClusterLauncher;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
+import io.clusterjar.edge.internal.machine.DataDirectory;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.edge.internal.machine.MachineSettings;
@@ -188,7 +189,7 @@ public final class EdgeRedisBuilder {
 
     /**
      * Keeps the values in memory-mapped files, so that the data can be larger than the heap. It needs the artifact
-     * {@code clusterjar-chronicle} and its JVM flags. The estimates size the files.
+     * {@code clusterjar-chronicle}, its JVM flags and JDK 17 to 25. The estimates size the files.
      *
      * <p>For tests, put the flags in Surefire's {@code argLine}. The manifest of an executable jar can declare them as
      * {@code Add-Opens: java.base/java.lang java.base/java.lang.reflect java.base/sun.nio.ch} and
@@ -483,6 +484,7 @@ public final class EdgeRedisBuilder {
         OutboxSettings outboxSettings = outboxSettings();
         ClusterSettings cluster = clusterSettings();
         return operator.start(name, cluster, () -> {
+            DataDirectory.checkStorage(settings());
             Machine machine = cluster == null ? startStandalone() : ClusterLauncher.start(settings(), cluster);
             EdgeRedis started = new EdgeRedis(operator.hook(machine), outboxSettings);
             EdgeRedis edge = cluster == null ? started : started.join(cluster, false);

@@ -27,19 +27,32 @@ public record OffHeapDiskFactory(Path path, long entries, int averageBytes, long
     private static final long MAX_AUTO_BYTES = 64L * 1024 * 1024;
     private static final String VALUES = "values";
 
-    @Override
-    public Disk disk(String node, Memory memory) {
-        BlobStoreProvider provider = ServiceLoader.load(
-                        BlobStoreProvider.class, OffHeapDiskFactory.class.getClassLoader())
+    /** Throws an {@link IllegalStateException} if this JVM cannot open a store. Touches no file. */
+    public static void checkJvm() {
+        provider().opener(VALUES, 1, 1).close();
+    }
+
+    private static BlobStoreProvider provider() {
+        return ServiceLoader.load(BlobStoreProvider.class, OffHeapDiskFactory.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
                         "ChronicleStorage needs io.clusterjar:clusterjar-chronicle on the class path"));
+    }
+
+    @Override
+    public Optional<Disk> deploymentDisk() {
+        checkJvm(); // a start opens this disk first
+        return DiskFactory.super.deploymentDisk();
+    }
+
+    @Override
+    public Disk disk(String node, Memory memory) {
         Path directory = path.resolve(node);
         long bytes = heapBytes == AUTO_HEAP_BYTES
                 ? Math.min(MAX_AUTO_BYTES, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR)
                 : heapBytes;
         OffHeapConfig offHeap = new OffHeapConfig(
-                provider.opener(directory.resolve(VALUES).toString(), entries, averageBytes), bytes, tailBytes);
+                provider().opener(directory.resolve(VALUES).toString(), entries, averageBytes), bytes, tailBytes);
         return new FileDisk(directory, offHeap);
     }
 

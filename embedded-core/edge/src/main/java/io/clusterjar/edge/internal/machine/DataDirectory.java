@@ -8,6 +8,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.DamageCheck;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.runtime.OffHeapDiskFactory;
 import io.clusterjar.runtime.os.FileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +32,17 @@ public final class DataDirectory {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private DataDirectory() {}
+
+    /** Refuses storage that this JVM cannot open. Must precede every change to the directory, such as a restore. */
+    public static void checkStorage(MachineSettings settings) {
+        if (settings.storage() instanceof ChronicleStorage) {
+            try {
+                OffHeapDiskFactory.checkJvm();
+            } catch (IllegalStateException e) {
+                throw new StartFailedException(settings.name() + " cannot start: " + e.getMessage(), e);
+            }
+        }
+    }
 
     /** Refuses the subdirectory of a node, and a directory whose topology differs in the use of peers. */
     public static void check(MachineSettings settings, boolean hasPeers) {

@@ -72,6 +72,24 @@ class StoredDataTest {
                         .toList());
     }
 
+    /** This is how a JDK that cannot run Chronicle Map opens the data. */
+    @ParameterizedTest
+    @MethodSource("chronicleFixtures")
+    void shouldLoadTheAofWhenChronicleStorageIsTurnedOff(Path release, Fixture fixture) throws IOException {
+        Archives.extract(fixture.archive(release), directory);
+
+        try (RedisDeployment deployment = EmbeddedRedis.builder()
+                .version(Fixture.version(release))
+                .directory(directory)
+                .config("appendonly", "yes")
+                .spec()
+                .startStepped(2)) {
+            deployment.clock().advance(Duration.ofSeconds(1));
+            assertThat(Contents.of(deployment))
+                    .containsExactlyElementsOf(Files.readAllLines(fixture.contents(release)));
+        }
+    }
+
     /** The store has no AOF, so all of this comes from a checkpoint with a field TTL index (format 1). */
     @Test
     void shouldLoadTheCheckpointWhenItHasTheTypesOfRedis88() throws IOException {
