@@ -7,6 +7,7 @@ import io.clusterjar.Cut;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.LocalClient;
+import io.clusterjar.testing.OptionalPart;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,6 +95,7 @@ class EdgeTest {
     @Test
     @Tag("long")
     void shouldOpenADirectoryOfTheFirstVersionAndDeliverItsEventsOnce() throws IOException {
+        OptionalPart.CHRONICLE.assumeAvailable();
         try (EmbeddedRedis centre = EmbeddedRedis.builder().start();
                 Jedis central = new Jedis("127.0.0.1", centre.port(), TIMEOUT_MS)) {
             try (EmbeddedRedis copy = firstVersionNode("copy", 1_000_000);
@@ -143,6 +145,7 @@ class EdgeTest {
 
     @Test
     void shouldDeliverEachEventOnceDespiteKillsAndLinkFailures() throws Exception {
+        OptionalPart.CHRONICLE.assumeAvailable();
         try (EmbeddedRedis centre = EmbeddedRedis.builder().start();
                 LocalClient centralClient = centre.client()) {
             centralClient.set("price", "5");

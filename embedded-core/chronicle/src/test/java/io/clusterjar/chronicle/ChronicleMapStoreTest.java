@@ -31,7 +31,9 @@ class ChronicleMapStoreTest {
 
     @AfterEach
     void close() {
-        opener.close();
+        if (opener != null) {
+            opener.close();
+        }
     }
 
     private void put(BlobStore blobs, int length) {

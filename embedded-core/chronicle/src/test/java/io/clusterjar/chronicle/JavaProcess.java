@@ -1,5 +1,6 @@
 package io.clusterjar.chronicle;
 
+import io.clusterjar.testing.OptionalPart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ final class JavaProcess {
     private JavaProcess() {}
 
     static ProcessBuilder of(List<String> flags, Class<?> main, String... args) {
+        OptionalPart.CHRONICLE.assumeAvailable();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-ea"));

@@ -2,6 +2,7 @@ package io.clusterjar.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.OptionalPart;
 import io.clusterjar.testing.OtherJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,7 @@ class BackupProcessTest {
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void shouldRestoreDataLargerThanTheHeapWhenTheFirstAttemptIsKilled() throws Exception {
+        OptionalPart.CHRONICLE.assumeAvailable();
         assertSucceeds("backup");
         assertThat(Files.size(directory.resolve("backup.rdb"))).isGreaterThan(2L * HEAP_MB << 20);
 

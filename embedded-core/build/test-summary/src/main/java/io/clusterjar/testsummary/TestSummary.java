@@ -12,15 +12,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reports the tiers that a build excluded, the programs that its tests missed, and the totals of all modules. */
+/** Reports the tiers that a build excluded, the reasons for skipped tests, and the totals of all modules. */
 public final class TestSummary {
     private static final Pattern SKIPPED =
             Pattern.compile("<skipped [^\\n]*?Assumption failed: ([\\w. -]+) is not installed");
+
+    /** The reason is an attribute if a condition disabled the test, and the start of a stack trace if it aborted. */
+    private static final Pattern REFUSED = Pattern.compile("<skipped [^\\n]*?Untested JDK: ([^\"\\r\\n]+)");
 
     private static final Pattern SUITE = Pattern.compile("<testsuite [^>]*>");
     private static final Pattern COUNT = Pattern.compile(" (tests|failures|errors|skipped)=\"(\\d+)\"");
@@ -62,10 +66,12 @@ public final class TestSummary {
             return List.of();
         }
         List<String> missing = new ArrayList<>();
+        Map<String, Integer> refusals = new TreeMap<>();
         Map<String, Integer> counts = new HashMap<>();
         for (Path report : reports) {
             String xml = Files.readString(report, StandardCharsets.ISO_8859_1);
             SKIPPED.matcher(xml).results().forEach(match -> missing.add(match.group(1)));
+            REFUSED.matcher(xml).results().forEach(match -> refusals.merge(match.group(1), 1, Integer::sum));
             Matcher suite = SUITE.matcher(xml);
             if (!suite.find()) {
                 throw new IOException(report + " has no testsuite element");
@@ -76,6 +82,7 @@ public final class TestSummary {
         }
         List<String> lines = new ArrayList<>();
         excludedTiers(excludedTags).ifPresent(lines::add);
+        refusals.forEach((reason, count) -> lines.add("Skipped " + count + " tests on this JDK: " + reason));
         skippedComparisons(missing).ifPresent(lines::add);
         lines.add(totals(counts));
         return lines;

@@ -29,6 +29,21 @@ class TestSummaryTest {
     }
 
     @Test
+    void shouldNameEachPartThatRefusesThisJdk() throws IOException {
+        report("edge", BUILD_START, "Untested JDK: The store needs JDK 25", "Untested JDK: The store needs JDK 25");
+        write("agent", BUILD_START, """
+                <testsuite name="A" tests="2" skipped="2">
+                <skipped message="Untested JDK: The agent needs JDK 27"/>
+                <skipped message="Untested JDK: The agent needs JDK 27"/>""");
+
+        assertThat(TestSummary.summary(root, BUILD_START, ""))
+                .containsExactly(
+                        "Skipped 2 tests on this JDK: The agent needs JDK 27",
+                        "Skipped 2 tests on this JDK: The store needs JDK 25",
+                        "Tests: 1 passed, 0 failed, 4 skipped");
+    }
+
+    @Test
     void shouldCountErrorsAsFailuresAndIgnoreTheOutputOfTests() throws IOException {
         report("core", BUILD_START);
         write("server", BUILD_START, """

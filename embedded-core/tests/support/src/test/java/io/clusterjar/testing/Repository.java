@@ -30,10 +30,13 @@ public final class Repository {
                 .toList();
     }
 
-    /** Returns the {@code src} directories of all modules. */
+    /** Returns the {@code src} directories of all modules that are not written in Kotlin alone. */
     public static List<Path> sourceDirectories() {
         try (Stream<Path> found = Files.find(ROOT, 4, (path, info) -> info.isDirectory() && path.endsWith("src"))) {
-            return found.filter(path -> !path.equals(ROOT)).sorted().toList(); // the checkout can be named src
+            return found.filter(path -> !path.equals(ROOT)) // the checkout can be named src
+                    .filter(path -> !path.endsWith("agent-kotlin/src"))
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,7 @@ package io.clusterjar.compatibility.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.OptionalPart;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +52,9 @@ class LimitedHeapTest {
     }
 
     private Machines machines(Storage storage) {
+        if (storage == Storage.CHRONICLE) {
+            OptionalPart.CHRONICLE.assumeAvailable();
+        }
         String options = " -XX:TieredStopAtLevel=1 -XX:+Use" + (SEED % 2 == 0 ? "G1" : "Serial") + "GC";
         return new Machines(
                 directory,
