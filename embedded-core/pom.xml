@@ -78,6 +78,13 @@
         <module>tests/agent-library</module>
       </modules>
     </profile>
+    <!-- The quick tests need no Kotlin compiler. -->
+    <profile>
+      <id>slow</id>
+      <modules>
+        <module>tests/agent-kotlin</module>
+      </modules>
+    </profile>
     <profile>
       <id>benchmarks</id>
       <modules>
