@@ -58,10 +58,11 @@
       <version>1.10.2</version>
       <scope>test</scope>
     </dependency>
+    <!-- Spring needs a later version than the coroutines ask for. -->
     <dependency>
-      <groupId>org.jetbrains</groupId>
-      <artifactId>annotations</artifactId>
-      <version>23.0.0</version>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>3.8.7</version>
       <scope>test</scope>
     </dependency>
     <dependency>
