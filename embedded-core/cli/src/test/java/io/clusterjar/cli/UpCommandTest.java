@@ -284,7 +284,8 @@ class UpCommandTest {
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
     void shouldDeleteTheStateFileWhenItsProcessIsAZombie() throws IOException {
         Path file = Files.createDirectories(home).resolve("default.json");
-        Process parent = new ProcessBuilder("sh", "-c", "tail -f /dev/null & exec cat").start();
+        String script = "PATH=$PATH:/bin:/usr/bin; tail -f /dev/null & exec cat";
+        Process parent = new ProcessBuilder("sh", "-c", script).start();
         try (OutputStream in = parent.getOutputStream();
                 Socket reserved = new Socket()) {
             // The echo proves that cat, which reaps no child, has replaced the shell.

@@ -101,7 +101,8 @@ class LaunchTest {
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
     void shouldNotWaitForTheGracePeriodWhenAnOrphanHasExited() throws IOException {
         Duration grace = Duration.ofSeconds(30);
-        ProcessBuilder parent = new ProcessBuilder("sh", "-c", "tail -f /dev/null & echo waiting; exec cat");
+        String script = "PATH=$PATH:/bin:/usr/bin; tail -f /dev/null & echo waiting; exec cat";
+        ProcessBuilder parent = new ProcessBuilder("sh", "-c", script);
         try (ChildProcess child = ChildProcess.start(parent);
                 BufferedReader out = child.process().inputReader(UTF_8)) {
             assertThat(out.readLine()).isEqualTo("waiting");
