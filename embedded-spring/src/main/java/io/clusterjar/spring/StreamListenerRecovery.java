@@ -82,6 +82,9 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
     public void beforeCleanup(boolean afterFault) {
         clockBeforeCleanupMs = nowMs();
         for (StreamListenerTask listener : StreamListenerTask.watch(bean)) {
+            if (isLocal(listener)) {
+                listener.failIfThreadEnded();
+            }
             if (known == null && (afterFault || contextPaused) && listener.isCancelled()) {
                 listener.setFailed(true); // Nothing has recorded why it was cancelled.
             }
@@ -176,6 +179,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         if (listener.reads() > 0) {
             return true;
         }
+        listener.failIfThreadEnded();
         if (listener.task().isActive()) {
             List<BlockedPoll> polls = BlockedPoll.of(listener.key(), deployment);
             endedPolls.merge(listener, polls.size(), Math::max);

@@ -47,6 +47,9 @@ final class StreamListenerTask {
     /** True during a poll that began before the interception. Its errors are unknown, so a cancellation is one. */
     private volatile boolean inUnseenPoll;
 
+    /** True from the start of a poll until it returns normally. */
+    private volatile boolean inPoll;
+
     private volatile @Nullable Throwable error;
     private volatile long cleanupAtMs = Long.MAX_VALUE;
     private final AtomicLong reads = new AtomicLong();
@@ -126,10 +129,24 @@ final class StreamListenerTask {
         inUnseenPoll = task.getState() == Task.State.RUNNING;
     }
 
-    /** Reads and delivers one batch as Spring's {@code StreamPollTask} does, which does not record why it cancels. */
-    @SuppressWarnings("unchecked") // The handler accepts what the task converts.
     void poll(StreamPolls polls) {
         inUnseenPoll = false;
+        inPoll = true;
+        readAndDeliver(polls);
+        inPoll = false;
+    }
+
+    /** Marks the task as failed if an uncaught exception has ended its thread. Spring still reports it as active. */
+    void failIfThreadEnded() {
+        if (inPoll && !field("isInEventLoop").isTrue() && !isCancelled()) {
+            failed = true;
+            task.cancel();
+        }
+    }
+
+    /** Reads and delivers one batch as Spring's {@code StreamPollTask} does, which does not record why it cancels. */
+    @SuppressWarnings("unchecked") // The handler accepts what the task converts.
+    private void readAndDeliver(StreamPolls polls) {
         List<ByteRecord> entries;
         try {
             entries = polls.connected(this::readEntries);
@@ -225,6 +242,7 @@ final class StreamListenerTask {
     /** Runs the task again on its container's executor, until the application replaces it. */
     void restart(BooleanSupplier isReplaced) {
         replaced = isReplaced;
+        inPoll = false;
         field("pollState").call("running"); // The application must not find it inactive until its thread starts.
         try {
             container().field("taskExecutor").as(Executor.class).execute(task);

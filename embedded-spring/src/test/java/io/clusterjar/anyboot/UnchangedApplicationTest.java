@@ -214,6 +214,25 @@ class UnchangedApplicationTest {
     }
 
     @Test
+    void shouldRestartAListenerWhenAnUncaughtErrorHasEndedItsThread() throws Exception {
+        startWithListener().getAutowireCapableBeanFactory().initializeBean(container, "container");
+        Subscription audit = container.receive(StreamOffset.fromStart("audit"), entry -> {
+            received.add("handled");
+            throw new AssertionError("rejected");
+        });
+        Object task = ReflectionTestUtils.getField(audit, "task");
+        cleanUp();
+        redis.node(0).execute("XADD", "audit", "1-1", "item", "book");
+        assertThat(received.poll(30, TimeUnit.SECONDS)).isEqualTo("handled");
+        redis.await().until("its thread ends", () -> !(boolean) ReflectionTestUtils.getField(task, "isInEventLoop"));
+
+        cleanUp();
+
+        redis.node(0).execute("XADD", "audit", "2-1", "item", "pen");
+        assertThat(received.poll(30, TimeUnit.SECONDS)).isEqualTo("handled");
+    }
+
+    @Test
     void shouldDeliverToEachListenerWhenTheyShareTheirKeyAndOffsetObjects() throws Exception {
         start(context -> context.registerBean(StreamMessageListenerContainer.class, () -> {
             StreamMessageListenerContainer<byte[], MapRecord<byte[], byte[], byte[]>> binary =
