@@ -2,6 +2,7 @@ package io.clusterjar.runtime.disk;
 
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.EarlierDiskException;
 import io.clusterjar.engine.port.disk.OffHeapConfig;
 import io.clusterjar.engine.port.disk.Volume;
 import io.clusterjar.engine.util.LazyLogger;
@@ -30,6 +31,7 @@ public final class FaultyDisk implements Disk {
 
     private boolean failsFsync;
 
+    /** Whether an error was injected since the last process started. */
     private boolean hasFailed;
     /** The start of the names of the files that cannot grow, or null. */
     private @Nullable String fullPrefix;
@@ -67,6 +69,7 @@ public final class FaultyDisk implements Disk {
     public void attach(Owner newOwner) {
         owner = newOwner;
         attached = true;
+        hasFailed = false;
     }
 
     /** Sets the action that runs whenever a process has ended and its files are closed, or null for none. */
@@ -134,9 +137,9 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /** Returns true if an injected error can have caused a node's exit. A replica exits at its next write. */
+    /** Returns true if an injected error caused the last process to exit. A replica exits only at its next write. */
     public boolean explains(Throwable exit) {
-        return hasFailed && exit instanceof UncheckedIOException;
+        return exit instanceof InjectedDiskException || (hasFailed && exit.getCause() instanceof EarlierDiskException);
     }
 
     private InjectedDiskException failure(String operation, String error) {

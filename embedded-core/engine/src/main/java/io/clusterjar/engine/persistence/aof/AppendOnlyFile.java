@@ -27,6 +27,7 @@ import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.RdbPersistence;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.EarlierDiskException;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.Skippable;
 import io.clusterjar.engine.port.time.Timers;
@@ -197,7 +198,7 @@ public final class AppendOnlyFile
     public void startFromMemory() {
         started = true;
         if (config.flag(ConfigKey.APPENDONLY) && !enable()) {
-            throw Disk.failure("Cannot create the append only file in " + disk.path());
+            throw EarlierDiskException.exit("Cannot create the append only file in " + disk.path());
         }
     }
 
@@ -481,7 +482,7 @@ public final class AppendOnlyFile
     /** Stops a replica that cannot persist a write, unless {@code replica-ignore-disk-write-errors} is set. */
     private void checkReplicaDiskError(String failure) {
         if (!config.flag(ConfigKey.REPLICA_IGNORE_DISK_WRITE_ERRORS)) {
-            throw Disk.failure("Replica was unable to write command to disk: " + failure);
+            throw EarlierDiskException.exit("Replica was unable to write command to disk: " + failure);
         }
         if (env.monotonicMs() >= nextDiskWarningMs) {
             nextDiskWarningMs = env.monotonicMs() + DISK_WARNING_INTERVAL_MS;
