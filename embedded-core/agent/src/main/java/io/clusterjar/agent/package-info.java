@@ -25,7 +25,8 @@
  *   <li>{@code File} and {@code FileStore} report a half-full disk of 100 GiB.
  *   <li>{@code Runtime} and the platform MXBeans report a heap of 1 GiB with a quarter in use, 8 GiB of memory, a CPU
  *       load of 0.1 and one thread. There is one memory pool, and one collector that never runs. Uptime and CPU time
- *       follow virtual time, and other counters are zero.
+ *       follow virtual time, and other counters are zero. A setting, such as a usage threshold, applies only to its
+ *       process. The beans send no notifications.
  *   <li>Thread dumps, the JVM's version and arguments, {@code ProcessHandle.info()} and files such as those in
  *       {@code /proc} are real.
  * </ul>

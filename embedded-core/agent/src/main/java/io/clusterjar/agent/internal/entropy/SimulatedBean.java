@@ -1,6 +1,7 @@
 package io.clusterjar.agent.internal.entropy;
 
 import io.clusterjar.agent.internal.process.Task;
+import io.clusterjar.agent.internal.process.ThreadIds;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.MemoryManagerMXBean;
 import java.lang.management.MemoryPoolMXBean;
@@ -12,16 +13,21 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import javax.management.MalformedObjectNameException;
+import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A platform MXBean that reports a healthy, lightly loaded machine to simulated threads, and the real one to others.
  * Figures are selected by name, because the interfaces depend on the JDK and the operating system. A number that is not
- * listed is zero. Immutable.
+ * listed is zero. Immutable: the values of setters belong to the calling process.
  */
 final class SimulatedBean implements InvocationHandler {
     private static final long MEMORY_BYTES = 8L << 30;
@@ -33,6 +39,20 @@ final class SimulatedBean implements InvocationHandler {
             0, HostHooks.HEAP_BYTES - HostHooks.FREE_HEAP_BYTES, HostHooks.HEAP_BYTES, HostHooks.HEAP_BYTES);
 
     private final PlatformManagedObject real;
+
+    /** The values that one process has set. */
+    private static final class Settings {
+        final Map<String, Object> values = new HashMap<>();
+
+        static Map<String, Object> of(Task task) {
+            return task.process().attachment(Settings.class, process -> new Settings()).values;
+        }
+
+        /** Returns the same key for a getter and its setter. */
+        static String key(Class<?> bean, String accessor) {
+            return bean.getName() + "." + accessor.substring(accessor.startsWith("is") ? 2 : 3);
+        }
+    }
 
     private SimulatedBean(PlatformManagedObject real) {
         this.real = real;
@@ -68,6 +88,22 @@ final class SimulatedBean implements InvocationHandler {
             if (name.endsWith("NotificationListener") || name.equals("getLastGcInfo")) {
                 return null; // The JVM's collections are no events of the run.
             }
+            if (name.startsWith("resetPeak")) {
+                return null;
+            }
+            if (name.startsWith("set") && arguments != null && arguments.length == 1) {
+                set(task, method, arguments[0]);
+                return null;
+            }
+            if (name.equals("getThreadInfo") && arguments != null) {
+                if (arguments[0] instanceof long[] ids) {
+                    arguments[0] = Arrays.stream(ids)
+                            .map(id -> ThreadIds.real(task, id))
+                            .toArray();
+                } else if (arguments[0] instanceof Long id) {
+                    arguments[0] = ThreadIds.real(task, id);
+                }
+            }
             Object figure = figure(task, method, arguments);
             if (figure != null) {
                 return figure;
@@ -80,8 +116,30 @@ final class SimulatedBean implements InvocationHandler {
         }
     }
 
+    private static void set(Task task, Method setter, Object value) {
+        if (setter.getName().endsWith("Threshold")
+                && value instanceof Long bytes
+                && (bytes < 0 || bytes > USAGE.getMax())) {
+            throw new IllegalArgumentException("threshold=" + bytes + " must be from 0 to " + USAGE.getMax());
+        }
+        Settings.of(task).put(Settings.key(setter.getDeclaringClass(), setter.getName()), value);
+    }
+
+    private static boolean isExceeded(Task task, String thresholdGetter) {
+        return Settings.of(task).get(Settings.key(MemoryPoolMXBean.class, thresholdGetter)) instanceof Long bytes
+                && bytes > 0
+                && USAGE.getUsed() >= bytes;
+    }
+
     /** Returns null if the real bean answers. */
-    private @Nullable Object figure(Task task, Method method, Object @Nullable [] arguments) {
+    private @Nullable Object figure(Task task, Method method, Object @Nullable [] arguments)
+            throws MalformedObjectNameException {
+        if (method.getName().startsWith("get") || method.getName().startsWith("is")) {
+            Object value = Settings.of(task).get(Settings.key(method.getDeclaringClass(), method.getName()));
+            if (value != null) {
+                return value;
+            }
+        }
         Class<?> type = method.getReturnType();
         if (type == long.class) {
             return number(task, method.getName());
@@ -103,8 +161,13 @@ final class SimulatedBean implements InvocationHandler {
             case "getType" -> MemoryType.HEAP;
             case "getMemoryPoolNames" -> new String[] {POOL};
             case "getMemoryManagerNames" -> new String[] {COLLECTOR};
-            case "getAllThreadIds" -> new long[0];
-            case "isUsageThresholdSupported", "isCollectionUsageThresholdSupported" -> false;
+            case "getAllThreadIds" -> new long[] {ThreadIds.simulated(task, task.thread())};
+            case "isUsageThresholdSupported", "isCollectionUsageThresholdSupported" -> true;
+            case "isUsageThresholdExceeded" -> isExceeded(task, "getUsageThreshold");
+            case "isCollectionUsageThresholdExceeded" -> isExceeded(task, "getCollectionUsageThreshold");
+            case "isThreadCpuTimeEnabled", "isThreadAllocatedMemoryEnabled" -> true;
+            case "isVerbose", "isThreadContentionMonitoringEnabled" -> false;
+            case "getObjectName" -> objectName();
             default -> null;
         };
     }
@@ -112,7 +175,8 @@ final class SimulatedBean implements InvocationHandler {
     private long number(Task task, String getter) {
         return switch (getter) {
             case "getPid" -> HostHooks.pid((RuntimeMXBean) real);
-            case "getAvailableProcessors" -> HostHooks.PROCESSORS;
+            case "getUsageThresholdCount" -> isExceeded(task, "getUsageThreshold") ? 1 : 0;
+            case "getAvailableProcessors", "getParallelism" -> HostHooks.PROCESSORS;
             case "getTotalMemorySize", "getTotalPhysicalMemorySize" -> MEMORY_BYTES;
             case "getFreeMemorySize", "getFreePhysicalMemorySize", "getCommittedVirtualMemorySize" -> MEMORY_BYTES / 2;
             case "getMaxFileDescriptorCount" -> MAX_DESCRIPTORS;
@@ -129,6 +193,18 @@ final class SimulatedBean implements InvocationHandler {
     private static long uptimeNs(Task task) {
         task.pacing().onClockRead();
         return task.process().nanoTime() - ProcessStart.of(task.process()).nanoTime();
+    }
+
+    private @Nullable ObjectName objectName() throws MalformedObjectNameException {
+        if (real instanceof MemoryPoolMXBean) {
+            return new ObjectName("java.lang:type=MemoryPool,name=" + POOL);
+        }
+        if (real instanceof BufferPoolMXBean) {
+            return new ObjectName("java.nio:type=BufferPool,name=" + name());
+        }
+        return real instanceof MemoryManagerMXBean
+                ? new ObjectName("java.lang:type=GarbageCollector,name=" + COLLECTOR)
+                : null;
     }
 
     private @Nullable String name() {

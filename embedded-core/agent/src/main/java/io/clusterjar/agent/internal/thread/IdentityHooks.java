@@ -2,14 +2,12 @@ package io.clusterjar.agent.internal.thread;
 
 import io.clusterjar.agent.internal.boot.JdkAccess;
 import io.clusterjar.agent.internal.process.Task;
-import java.util.IdentityHashMap;
+import io.clusterjar.agent.internal.process.ThreadIds;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Numbers threads, timers and pools per process. As in real JVMs, different instances use the same thread IDs. */
 public final class IdentityHooks {
-    /** IDs of threads that are not started tasks begin here, so that they differ from the ordinals of tasks. */
-    private static final long FIRST_RESERVED_ID = 1_000_000_000;
 
     private static final Object POOL_COUNTER = poolCounter();
 
@@ -17,7 +15,6 @@ public final class IdentityHooks {
 
     /** The counters of one process. */
     private static final class Counters {
-        final IdentityHashMap<Thread, Long> reservedIds = new IdentityHashMap<>();
         int threads;
         int timers;
         int pools;
@@ -52,17 +49,7 @@ public final class IdentityHooks {
         if (caller == null) {
             return thread.getId();
         }
-        Task target = caller.thread() == thread ? caller : Task.of(thread);
-        IdentityHashMap<Thread, Long> reserved = Counters.of(target == null ? caller : target).reservedIds;
-        Long id = reserved.isEmpty() ? null : reserved.get(thread);
-        if (id == null && target != null) {
-            return target.ordinal();
-        }
-        if (id == null) {
-            id = FIRST_RESERVED_ID + reserved.size();
-            reserved.put(thread, id);
-        }
-        return id;
+        return ThreadIds.simulated(caller, thread);
     }
 
     public static int nextThreadNumber() {

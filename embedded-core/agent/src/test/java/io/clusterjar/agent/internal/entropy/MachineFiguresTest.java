@@ -20,7 +20,7 @@ class MachineFiguresTest {
             heap            | [1073741824, 1073741824, 805306368, 268435456]
             operatingSystem | [2, 0.1, 8589934592, 4294967296]
             pools           | [[Simulated Heap 268435456], [Simulated GC 0]]
-            counters        | [0, 1, 0]
+            counters        | [0, 1, 1]
             uptime          | [true, true]
             fileStore       | [107374182400, 53687091200, 53687091200]
             """)
