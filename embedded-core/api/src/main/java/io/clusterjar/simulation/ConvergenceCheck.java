@@ -33,8 +33,8 @@ final class ConvergenceCheck {
             if (waited.compareTo(limit) >= 0) {
                 run.fail(
                         NAME,
-                        "the deployment did not converge within " + Durations.format(limit) + " of healing: "
-                                + problem);
+                        "the deployment did not converge within " + Durations.format(limit) + " of healing: " + problem
+                                + "\nIf it needs more virtual time, raise Simulation.convergence(..)");
                 return;
             }
             run.advance(STEP);

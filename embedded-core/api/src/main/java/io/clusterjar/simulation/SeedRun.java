@@ -248,7 +248,9 @@ final class SeedRun implements Run, DeploymentListener {
             fail(
                     WORKLOAD,
                     "threads did not finish within " + Durations.format(settings.convergence) + " of healing: "
-                            + threads.describeBlocked());
+                            + threads.describeBlocked() + "\nIf they need more virtual time, raise duration (now "
+                            + Durations.format(settings.duration)
+                            + "), or Simulation.convergence(..) for the time after healing");
         }
     }
 

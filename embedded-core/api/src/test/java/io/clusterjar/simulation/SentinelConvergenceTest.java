@@ -17,7 +17,7 @@ class SentinelConvergenceTest {
                 .duration(Duration.ofSeconds(20));
 
         assertThat(simulation.convergence(Duration.ofSeconds(100)).runSeed(2).violation())
-                .isPresent();
+                .hasValueSatisfying(it -> assertThat(it).hasMessageContaining("raise Simulation.convergence(..)"));
         assertThat(simulation.runSeed(2).violation()).isEmpty();
     }
 }
