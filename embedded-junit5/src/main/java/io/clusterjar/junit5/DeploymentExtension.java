@@ -63,6 +63,7 @@ abstract sealed class DeploymentExtension
         DeploymentHolder running = DeploymentStore.running(context, declared).orElse(null);
         if (running != null && hasBeforeAll(context.getRequiredTestClass())) {
             running.resetIfUsed();
+            running.removedSetUp().beforeClass(context.getRequiredTestClass());
         }
         if (declared.context() != context) {
             return;

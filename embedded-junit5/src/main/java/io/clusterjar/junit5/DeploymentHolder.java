@@ -4,6 +4,7 @@ import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.frameworks.RemovedSetUp;
 import io.clusterjar.frameworks.SavedIndexes;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
 import io.clusterjar.frameworks.recovery.RecoverableClient;
@@ -23,6 +24,8 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     private final DeploymentRequest request;
     private final boolean recoversClients;
     private final RedisDeployment deployment;
+    private final ClientRecovery clients;
+    private final RemovedSetUp removedSetUp;
     private final Runnable unlockPorts;
     /** Whether the deployment may have changed since it started. */
     private boolean dirty;
@@ -33,8 +36,8 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     /** Whether a test has begun since the last reset. */
     private boolean usedByTest;
 
-    /** Null until a client outlives a test. */
-    private @Nullable ClientRecovery clients;
+    /** Whether an injected client outlives a test. */
+    private boolean sharesClients;
 
     private String currentTest = "";
 
@@ -51,6 +54,11 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
             throw e;
         }
         this.dirty = !request.isIsolated() || deployment.engine() == NodeEngine.EXTERNAL;
+        this.removedSetUp = new RemovedSetUp(deployment);
+        this.clients = new ClientRecovery(deployment);
+        if (recoversClients) {
+            clients.endLatePolls();
+        }
     }
 
     DeploymentRequest request() {
@@ -61,11 +69,13 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         return deployment;
     }
 
+    RemovedSetUp removedSetUp() {
+        return removedSetUp;
+    }
+
     /** Makes each reset recover the client. Returns null if the recovery is off. */
     synchronized ClientRecovery.@Nullable Registration register(String name, RecoverableClient client) {
-        if (clients == null) {
-            clients = new ClientRecovery(deployment);
-        }
+        sharesClients = true;
         return recoversClients ? clients.register(name, client) : null;
     }
 
@@ -90,7 +100,7 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         List<String> lock = request.isAnnotated() ? List.of(request + " #" + System.identityHashCode(this)) : List.of();
         Runnable unlock = FallbackLocks.acquire(test, lock, false);
         try {
-            begin(test.getDisplayName(), requester);
+            begin(test.getDisplayName(), test.getRequiredTestClass(), requester);
         } catch (RuntimeException | Error e) {
             unlock.run();
             throw e;
@@ -98,7 +108,7 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         return new Reservation(unlock);
     }
 
-    private synchronized void begin(String test, DeploymentRequest requester) {
+    private synchronized void begin(String test, Class<?> type, DeploymentRequest requester) {
         if (!currentTest.isEmpty()) {
             throw new ExtensionConfigurationException(requester + " is used by " + currentTest + " and by " + test
                     + " concurrently; use lifecycle PER_METHOD for parallel tests");
@@ -107,7 +117,9 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
             initialIndexes = new SavedIndexes(deployment);
         }
         if (dirty && request.lifecycle() != DeploymentLifecycle.PER_CLASS_WITHOUT_RESET) {
-            reset();
+            removedSetUp.observe(type, this::reset);
+        } else {
+            removedSetUp.beforeTest(type, false);
         }
         dirty = true;
         usedByTest = true;
@@ -115,10 +127,10 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
     }
 
     private void reset() {
-        if (clients == null) {
-            resetNodes();
-        } else {
+        if (sharesClients) {
             clients.cleanUp(this::resetNodes);
+        } else {
+            clients.cleanUpNodes(this::resetNodes);
         }
         usedByTest = false;
     }

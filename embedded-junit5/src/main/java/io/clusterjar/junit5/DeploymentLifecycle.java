@@ -7,9 +7,10 @@ package io.clusterjar.junit5;
  * support {@code PER_RUN}, and under parallel execution a static one needs {@code @Execution(SAME_THREAD)} or
  * {@code PER_METHOD}.
  *
- * <p>After a test with a fault, a failover, a slot move or {@code CLIENT KILL}, a reset reconnects the clients that
- * were injected into {@code @BeforeAll} or a per-class instance. With Redisson, that can take seconds. The faults of
- * earlier tests are also removed before {@code @BeforeAll} methods and before the argument factory of a test.
+ * <p>After a test with a fault, a failover, a slot move, {@code CLIENT KILL} or {@code CLIENT PAUSE}, a reset reconnects
+ * the clients that were injected into {@code @BeforeAll} or a per-class instance. With Redisson, that can take seconds.
+ * A pop or group read with a timeout can end early. The faults of earlier tests are also removed before
+ * {@code @BeforeAll} methods and before the argument factory of a test.
  *
  * <p>On real servers, that does not cover {@code CLIENT KILL}, or the writes that a client resends when it reconnects;
  * use the client once more in that test. A warning reports a subscription that its library has lost, and a library

@@ -41,7 +41,12 @@ final class FailureHandler {
             return List.of();
         }
         return DeploymentStore.running(context).stream()
-                .map(holder -> new Subject(holder.request().toString(), holder.deployment(), List.of()))
+                .map(holder -> new Subject(
+                        holder.request().toString(),
+                        holder.deployment(),
+                        context.getTestClass()
+                                .map(holder.removedSetUp()::reportLines)
+                                .orElse(List.of())))
                 .toList();
     }
 }

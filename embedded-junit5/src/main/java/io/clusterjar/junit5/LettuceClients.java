@@ -6,6 +6,7 @@ import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.MasterSuccessor;
 import io.clusterjar.frameworks.SeedAddress;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
+import io.clusterjar.frameworks.recovery.RecoverableClient;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
@@ -146,10 +147,18 @@ final class LettuceClients implements ClientLibrary {
         try {
             Object value = standaloneValue(request, client);
             LettuceRecovery recovery = new LettuceRecovery(client, request.deployment());
-            return new Client(value, () -> shutdown(client, resources), () -> {
-                recovery.recover();
-                if (client instanceof LettuceSentinelClient) {
-                    recovery.refreshFromSentinels(value);
+            return new Client(value, () -> shutdown(client, resources), new RecoverableClient() {
+                @Override
+                public void recover() {
+                    recovery.recover();
+                    if (client instanceof LettuceSentinelClient) {
+                        recovery.refreshFromSentinels(value);
+                    }
+                }
+
+                @Override
+                public boolean hasAbandonedPop() {
+                    return recovery.hasAbandonedPop();
                 }
             });
         } catch (RuntimeException e) {

@@ -106,6 +106,7 @@ final class ApplicationConnector {
         if (cleanup != null
                 && FrameworkDefaults.isEnabled(
                         ClientRecovery.PROPERTY, context.getEnvironment().getProperty(ClientRecovery.PROPERTY))) {
+            cleanup.clients().endLatePolls();
             beans.registerSingleton(
                     "embeddedRedisRecoveryRegistrar",
                     new RecoveryRegistrar(context, cleanup.clients(), deployment.get()));

@@ -37,7 +37,8 @@ final class BeforeClassListener implements TestExecutionListener, Ordered {
         if (mode != BetweenTests.KEEP && test.hasApplicationContext()) {
             ContextCleanup cleanup = ContextCleanup.in(cachedContext(test));
             if (cleanup != null) {
-                cleanup.betweenClasses(mode);
+                cleanup.betweenClasses(test.getTestClass(), mode);
+                cleanup.removedSetUp().beforeClass(test.getTestClass());
             }
         }
     }

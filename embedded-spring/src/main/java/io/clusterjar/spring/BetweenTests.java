@@ -17,7 +17,8 @@ import io.clusterjar.RedisDeployment;
  *
  * <ul>
  *   <li><b>Lettuce:</b> Reloads the topology, reconnects without its delay and subscribes again. Spring's pools discard
- *       their idle connections. A shared connection is replaced only if its options forbid a reconnect.
+ *       their idle connections. A shared connection is replaced only if its options forbid a reconnect. Pops and group
+ *       reads end early if they have a timeout, or if Lettuce has given them up.
  *   <li><b>Jedis:</b> Discards idle connections, and reloads the slots or the master. A single {@code Jedis}
  *       reconnects.
  *   <li><b>Redisson:</b> Scans the topology at once. The cleanup waits until it has reconnected, which can take
@@ -31,8 +32,9 @@ import io.clusterjar.RedisDeployment;
  *       counts as failed. So does a listener that is cancelled during a poll that began before that cleanup.
  * </ul>
  *
- * <p>A failover, a slot move or {@code CLIENT KILL} counts as a fault here. After other tests, the connections stay as
- * they are. No setting of a client changes, so within a test it behaves as in production.
+ * <p>A failover, a slot move, {@code CLIENT KILL}, {@code CLIENT PAUSE} or a blocked pop that Lettuce has given up counts
+ * as a fault here. After other tests, the connections stay as they are. No setting of a client changes, so within a test
+ * it behaves as in production.
  *
  * <p>The faults of earlier tests are also removed before {@code @BeforeAll} methods, and before Spring Boot 4 restarts
  * the beans of a cached context. They are still active in {@code @AfterEach} and {@code @AfterAll}.
@@ -58,7 +60,7 @@ public enum BetweenTests {
      * nodes do not converge, and if {@code FLUSHALL} fails, for example because of
      * {@code min-replicas-to-write} or {@code rename-command}.
      *
-     * <p>Pending changes of stable endpoints are applied.
+     * <p>Pending changes of stable endpoints are applied, and a {@code CLIENT PAUSE} of an embedded node ends.
      */
     EMPTY,
 

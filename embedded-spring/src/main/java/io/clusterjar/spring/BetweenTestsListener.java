@@ -29,7 +29,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
         if (mode != BetweenTests.KEEP || test.hasApplicationContext()) {
             ContextCleanup cleanup = ContextCleanup.in(test.getApplicationContext());
             if (cleanup != null) {
-                cleanup.beforeTest(mode);
+                cleanup.beforeTest(test.getTestClass(), mode);
             } else if (!DeploymentAnnotation.findAll(test.getTestClass(), TestAnnotations::find)
                     .isEmpty()) {
                 String message = "The annotation on " + test.getTestClass().getName()
@@ -50,7 +50,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
         if (mode != BetweenTests.KEEP && test.hasApplicationContext()) {
             ContextCleanup cleanup = ContextCleanup.in(test.getApplicationContext());
             if (cleanup != null) {
-                cleanup.betweenClasses(mode);
+                cleanup.betweenClasses(test.getTestClass(), mode);
             }
         }
     }

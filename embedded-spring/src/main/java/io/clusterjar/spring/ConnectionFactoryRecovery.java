@@ -77,6 +77,16 @@ final class ConnectionFactoryRecovery implements RecoverableClient {
         }
     }
 
+    @Override
+    public boolean hasAbandonedPop() {
+        Object client = factory.isA("LettuceConnectionFactory")
+                ? factory.field("client").value()
+                : null;
+        return client != null
+                && !hasOtherAddress(factory.as(Object.class), deployment)
+                && new LettuceRecovery(client, deployment).hasAbandonedPop();
+    }
+
     private List<Reflected> sharedConnections() {
         return Stream.of(factory.field("connection"), factory.field("reactiveConnection"))
                 .filter(shared ->

@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.DataCleanup;
+import io.clusterjar.frameworks.RemovedSetUp;
 import io.clusterjar.frameworks.SavedIndexes;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
 import java.util.concurrent.Semaphore;
@@ -12,12 +13,14 @@ import org.springframework.beans.factory.BeanFactory;
 final class ContextCleanup {
     private final RedisDeployment deployment;
     private final ClientRecovery clients;
+    private final RemovedSetUp removedSetUp;
     private final Semaphore lock = new Semaphore(Integer.MAX_VALUE, true);
     private @Nullable SavedIndexes startupIndexes;
 
     ContextCleanup(RedisDeployment deployment) {
         this.deployment = deployment;
         clients = new ClientRecovery(deployment);
+        removedSetUp = new RemovedSetUp(deployment);
     }
 
     /** Returns the bean of a context or its ancestors, or null if no annotation has started a deployment there. */
@@ -31,32 +34,42 @@ final class ContextCleanup {
         return clients;
     }
 
+    RemovedSetUp removedSetUp() {
+        return removedSetUp;
+    }
+
     /** Returns the lock of {@link TestLockListener}. An exclusive test takes all permits. */
     Semaphore lock() {
         return lock;
     }
 
-    synchronized void beforeTest(BetweenTests mode) {
+    synchronized void beforeTest(Class<?> type, BetweenTests mode) {
         if (startupIndexes == null) { // Also for KEEP: a later class may reset.
             startupIndexes = new SavedIndexes(deployment);
         }
         SavedIndexes indexes = startupIndexes;
+        if (mode == BetweenTests.KEEP) {
+            removedSetUp.beforeTest(type, true);
+        } else {
+            removedSetUp.observe(type, () -> clients.cleanUp(() -> cleanUpNodes(mode, indexes)));
+        }
+    }
+
+    private void cleanUpNodes(BetweenTests mode, SavedIndexes indexes) {
         if (mode == BetweenTests.RESET) {
-            clients.cleanUp(() -> {
-                deployment.reset();
-                indexes.restoreAfterReset();
-            });
-        } else if (mode == BetweenTests.EMPTY) {
-            clients.cleanUp(() -> DataCleanup.healAndFlush(deployment));
+            deployment.reset();
+            indexes.restoreAfterReset();
+        } else {
+            DataCleanup.healAndFlush(deployment);
         }
     }
 
     /** Cleans up after a fault of an earlier test, unless a parallel test is using the deployment. */
-    synchronized void betweenClasses(BetweenTests mode) {
+    synchronized void betweenClasses(Class<?> type, BetweenTests mode) {
         boolean hasRunTests = startupIndexes != null;
         if (hasRunTests && !deployment.isClosed() && clients.isDisrupted() && lock.tryAcquire(Integer.MAX_VALUE)) {
             try {
-                beforeTest(mode);
+                beforeTest(type, mode);
             } finally {
                 lock.release(Integer.MAX_VALUE);
             }

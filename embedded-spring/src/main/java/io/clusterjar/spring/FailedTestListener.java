@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FailedTest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,9 +39,13 @@ final class FailedTestListener implements TestExecutionListener {
         RedisDeployment deployment = DeploymentBeans.deploymentIn(context);
         if (deployment != null) {
             String method = test.getTestMethod().getName();
-            List<String> advice = FailoverAdvice.of(deployment, context.getEnvironment())
+            List<String> advice = new ArrayList<>(FailoverAdvice.of(deployment, context.getEnvironment())
                     .lines()
-                    .toList();
+                    .toList());
+            ContextCleanup cleanup = ContextCleanup.in(context);
+            if (cleanup != null) {
+                advice.addAll(cleanup.removedSetUp().reportLines(test.getTestClass()));
+            }
             new FailedTest(test.getTestClass(), method, method + numberOf(method))
                     .attach(failure, List.of(new FailedTest.Subject("", deployment, advice)));
         }

@@ -97,7 +97,9 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         boolean always = known == null || deployment.engine() == NodeEngine.PROCESS;
         return contextPaused
                 || StreamListenerTask.of(bean).stream()
-                        .anyMatch(it -> (always || it.hasFailed() || (!it.isCancelled() && it.isAheadOf(nowMs())))
+                        .anyMatch(it -> (always
+                                        || it.hasFailed()
+                                        || (it.isCancelled() ? it.isReading() : it.isAheadOf(nowMs())))
                                 && isLocal(it));
     }
 

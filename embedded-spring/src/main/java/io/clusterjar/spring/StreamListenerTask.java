@@ -230,6 +230,11 @@ final class StreamListenerTask {
         return error;
     }
 
+    /** Returns true during a read, which takes an entry even if the task is cancelled. */
+    synchronized boolean isReading() {
+        return reader != null;
+    }
+
     /** Ends the task if it is in a read that began before the cleanup. Never interrupts the application's handler. */
     synchronized void interruptOldRead() {
         if (reader != null && reads() == 0) {

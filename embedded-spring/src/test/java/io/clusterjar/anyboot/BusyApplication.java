@@ -33,11 +33,12 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
 
 /**
- * A bean that uses Redis during each cleanup. It has a scheduled job, and a stream listener that it replaces after a
- * failure. With Lettuce, it also has a reactive consumer, and keeps a connection.
+ * A bean that uses Redis during each cleanup. It has a scheduled job, a queue worker, and a stream listener that it
+ * replaces after a failure. With Lettuce, it also has a reactive consumer, and keeps a connection.
  */
 final class BusyApplication implements SmartLifecycle {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration POP_TIMEOUT = Duration.ofSeconds(3);
     private static final long JOB_PERIOD_MS = 50;
 
     private final RedisConnectionFactory factory;
@@ -45,6 +46,7 @@ final class BusyApplication implements SmartLifecycle {
     private final Semaphore completedJobs = new Semaphore(0);
     private final BlockingQueue<String> audited = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> consumed = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> popped = new LinkedBlockingQueue<>();
     private final List<Subscription> listeners = new ArrayList<>();
     private volatile String lastAudited = "0-0";
     private volatile String lastConsumed = "0-0";
@@ -75,6 +77,10 @@ final class BusyApplication implements SmartLifecycle {
             template.opsForValue().get("settings");
             completedJobs.release();
             return true;
+        });
+        schedule(() -> {
+            String job = template.opsForList().rightPop(TestSequence.QUEUE, POP_TIMEOUT);
+            return job != null && popped.add(job);
         });
         schedule(this::replaceFailedListener);
         if (factory instanceof LettuceConnectionFactory lettuce) {
@@ -127,6 +133,10 @@ final class BusyApplication implements SmartLifecycle {
         redis.findMasterOf(redis instanceof EmbeddedSentinel ? "mymaster" : "audit")
                 .orElseThrow()
                 .execute("XADD", "audit", id, "item", "book");
+        redis.findMasterOf(redis instanceof EmbeddedSentinel ? "mymaster" : TestSequence.QUEUE)
+                .orElseThrow()
+                .execute("LPUSH", TestSequence.QUEUE, id);
+        assertThat(popped.poll(20, TimeUnit.SECONDS)).as("worker").isEqualTo(id);
         if (kept != null) {
             assertThat(kept.stringCommands().incr(new byte[] {'k'})).isOne();
             assertThat(consumed.poll(20, TimeUnit.SECONDS))

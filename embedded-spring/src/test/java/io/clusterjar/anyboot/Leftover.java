@@ -26,7 +26,12 @@ enum Leftover {
     CONNECTIONS_DROPPED_WHEN_IDLE,
     CLIENT_KILL,
     DELAYED_REQUESTS,
+    DELAYED_POLLS,
+    CLIENT_PAUSE,
     PLANNED_CHANGE;
+
+    /** The faults that withhold replies, and keep the connections open. */
+    static final List<Leftover> SILENT = List.of(PAUSE, PARTITION, DELAYED_POLLS, CLIENT_PAUSE);
 
     /** Applies this to the master of a key, or to all servers. Waits for the failover if the master is lost. */
     void applyTo(RedisDeployment redis, String key, boolean awaitsFailover) {
@@ -51,6 +56,10 @@ enum Leftover {
                 master.execute("CLIENT", "KILL", "TYPE", "pubsub");
             }
             case DELAYED_REQUESTS -> redis.when(RequestPattern.command("GET")).delay(Duration.ofMinutes(5));
+            case DELAYED_POLLS ->
+                List.of("BRPOP", "XREADGROUP", "SET").forEach(name -> redis.when(RequestPattern.command(name))
+                        .delay(Duration.ofMinutes(5)));
+            case CLIENT_PAUSE -> master.execute("CLIENT", "PAUSE", "300000");
             case PLANNED_CHANGE -> moveAway(redis, key, master);
         }
         if (awaitsFailover

@@ -170,7 +170,7 @@ record SpringCombination(
                 manager.prepareTestInstance(instance);
                 manager.beforeTestMethod(instance, method);
                 RedisDeployment redis = context.getBean(RedisDeployment.class);
-                sequence.runNext(redis, client, () -> {
+                sequence.runNext(redis, client, busy, () -> {
                     if (busy && hasStreamListener()) {
                         context.getBean(BusyApplication.class).verify(redis);
                         context.getBean(SecondServer.class).verify();

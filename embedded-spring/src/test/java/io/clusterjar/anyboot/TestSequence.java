@@ -1,6 +1,7 @@
 package io.clusterjar.anyboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
@@ -23,11 +24,15 @@ import org.junit.jupiter.api.function.Executable;
 final class TestSequence implements AutoCloseable {
     static final String CHANNEL = "news";
     static final String STREAM = "orders";
+    static final String QUEUE = "{a}jobs";
 
     /** One key of each of three shards. */
     private static final List<String> KEYS = List.of("a", "b", "c");
 
     private static final long USE_DURING_FAULT_MS = 300;
+
+    /** Two command timeouts. Some clients retry for longer. */
+    private static final long MAX_FAULT_MS = 8_500;
 
     /** The messages of the client's subscription and stream listener. */
     final BlockingQueue<String> received = new LinkedBlockingQueue<>();
@@ -53,10 +58,10 @@ final class TestSequence implements AutoCloseable {
     }
 
     void runNext(RedisDeployment redis, Client client) {
-        runNext(redis, client, () -> {});
+        runNext(redis, client, false, () -> {});
     }
 
-    void runNext(RedisDeployment redis, Client client, Executable furtherChecks) {
+    void runNext(RedisDeployment redis, Client client, boolean hasWorker, Executable furtherChecks) {
         count++;
         check(() -> {
             assertThat(warnings.take()).isEmpty();
@@ -68,8 +73,19 @@ final class TestSequence implements AutoCloseable {
         String key = KEYS.get(random.nextInt(KEYS.size()));
         boolean awaitsFailover = random.nextInt(4) > 0;
         boolean used = random.nextBoolean();
-        previous = leftover + " awaitsFailover=" + awaitsFailover + " used=" + used;
-        leftover.applyTo(redis, key, awaitsFailover);
+        boolean lasts = hasWorker && random.nextInt(4) == 0;
+        if (lasts) {
+            leftover = Leftover.SILENT.get(random.nextInt(Leftover.SILENT.size()));
+        }
+        previous = leftover + " awaitsFailover=" + awaitsFailover + " used=" + used + " lasts=" + lasts;
+        leftover.applyTo(redis, lasts ? QUEUE : key, awaitsFailover);
+        if (lasts) { // While two writes time out, a worker gives up a pop that has not yet run.
+            Runnable write = () -> client.set().accept("{a}probe", "");
+            CompletableFuture.supplyAsync(() -> catchThrowable(write::run), background)
+                    .thenApplyAsync(first -> catchThrowable(write::run), background)
+                    .completeOnTimeout(null, MAX_FAULT_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
         if (used) { // The client meets the fault, with any result. The test may end before the command.
             CompletableFuture<String> read = CompletableFuture.supplyAsync(
                             () -> client.get().apply(key), background)

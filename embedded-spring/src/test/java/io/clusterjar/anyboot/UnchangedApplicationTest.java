@@ -168,6 +168,17 @@ class UnchangedApplicationTest {
     }
 
     @Test
+    void shouldEndThePollOfAListenerWhenTheLastTestHasCancelledIt() throws Exception {
+        Subscription listener = startWithListener().getBean(Subscription.class);
+        awaitBlockedClient();
+        listener.cancel();
+
+        cleanUp();
+
+        assertThat(listener.isActive()).isFalse();
+    }
+
+    @Test
     void shouldWriteNoFinalFieldWhenItRecoversAListener() throws Exception {
         startWithListener().getAutowireCapableBeanFactory().initializeBean(container, "container");
         Object task = ReflectionTestUtils.getField(listen(), "task");

@@ -10,7 +10,9 @@ import io.clusterjar.EngineLimitException;
 import io.clusterjar.FailureReport;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.DeclaredChaos;
+import io.clusterjar.frameworks.FailedTest;
 import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.frameworks.RemovedSetUp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -57,6 +59,8 @@ public final class RedisRule<D extends RedisDeployment> implements TestRule {
 
     /** Guarded by {@code this}, like {@link #users}. */
     private @Nullable D running;
+
+    private volatile @Nullable RemovedSetUp removedSetUp;
 
     /** The number of suites, classes and tests in progress. The last one closes the deployment. */
     private int users;
@@ -126,14 +130,24 @@ public final class RedisRule<D extends RedisDeployment> implements TestRule {
     private void run(Statement base, Description description) throws Throwable {
         boolean wasRunning = acquire();
         D deployment = deployment();
+        RemovedSetUp removed = Objects.requireNonNull(removedSetUp);
+        Class<?> type = Objects.requireNonNullElse(description.getTestClass(), RedisRule.class);
         try {
-            if (wasRunning && description.getMethodName() != null) {
-                deployment.reset();
+            if (description.getMethodName() == null) {
+                removed.beforeClass(type);
+            } else if (wasRunning) {
+                removed.observe(type, deployment::reset);
+            } else {
+                removed.beforeTest(type, false);
             }
             base.evaluate();
             DeclaredChaos.throwUnreported(deployment);
         } catch (Throwable failure) {
-            report(failure, description, deployment);
+            String name = Objects.requireNonNullElse(description.getMethodName(), "class");
+            report(
+                    failure,
+                    new FailedTest(type, name, name),
+                    new FailedTest.Subject("", deployment, removed.reportLines(type)));
             throw failure;
         } finally {
             release();
@@ -144,6 +158,7 @@ public final class RedisRule<D extends RedisDeployment> implements TestRule {
     private synchronized boolean acquire() {
         if (users == 0) {
             running = FrameworkDefaults.start(property -> null, starter);
+            removedSetUp = new RemovedSetUp(running);
         }
         return users++ > 0;
     }
@@ -152,20 +167,18 @@ public final class RedisRule<D extends RedisDeployment> implements TestRule {
         if (--users == 0) {
             D last = deployment();
             running = null;
+            removedSetUp = null;
             last.close();
         }
     }
 
     /** JUnit reports the parts of a {@link MultipleFailureException} separately, so the first one gets the report. */
-    private static void report(Throwable failure, Description description, RedisDeployment deployment) {
+    private static void report(Throwable failure, FailedTest test, FailedTest.Subject subject) {
         List<Throwable> parts = failure instanceof MultipleFailureException all ? all.getFailures() : List.of(failure);
         parts.stream()
                 .filter(part -> !(part instanceof EngineLimitException))
                 .findFirst()
-                .ifPresent(first -> FailureReport.attach(
-                        first,
-                        Objects.requireNonNullElse(description.getTestClass(), RedisRule.class),
-                        Objects.requireNonNullElse(description.getMethodName(), "class"),
-                        deployment));
+                .filter(FailedTest::needsReport)
+                .ifPresent(first -> test.attach(first, List.of(subject)));
     }
 }

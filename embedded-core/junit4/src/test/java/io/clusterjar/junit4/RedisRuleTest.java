@@ -222,4 +222,18 @@ class RedisRuleTest {
                     .hasCauseInstanceOf(EngineLimitException.class);
         }
     }
+
+    public static class NeedsItsSetUp extends Shared {
+        @Test
+        public void reads() {
+            assertThat(REDIS.deployment().masterOf("b").execute("GET", "b")).isEqualTo("7");
+        }
+    }
+
+    @org.junit.jupiter.api.Test
+    void shouldReportTheCleanupWhenItHasRemovedAKeyOfTheClass() {
+        assertThat(JUnitCore.runClasses(NeedsItsSetUp.class).getFailures())
+                .singleElement()
+                .satisfies(failure -> assertThat(failure.getTrace()).contains("before the first test: key 'b'\n"));
+    }
 }

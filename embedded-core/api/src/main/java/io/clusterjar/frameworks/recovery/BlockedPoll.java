@@ -25,7 +25,8 @@ public record BlockedPoll(ClusterNode node, long clientId) {
 
     private static List<Long> idsAt(ClusterNode node, byte[] key, RedisDeployment handle) {
         if (Handles.server(node).managedNode().instance() instanceof RedisNode embedded) {
-            return Handles.deployment(handle).query(() -> embedded.data().pollersOf(key));
+            return Handles.deployment(handle)
+                    .query(() -> embedded.data().polls().clientsOf(key));
         }
         return BLOCKED_READER
                 .matcher(String.valueOf(Handles.server(node).administer("CLIENT", "LIST")))

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Runs the cleanups of one deployment, and recovers its registered clients if anything can have broken their
@@ -36,6 +37,7 @@ public final class ClientRecovery {
     private final Duration timeout;
     private final List<Registration> clients = new CopyOnWriteArrayList<>();
     private volatile Counts afterLastCleanup;
+    private volatile boolean endsLatePolls;
 
     /** A registered client. Closing it ends the registration. */
     public final class Registration implements AutoCloseable {
@@ -57,7 +59,7 @@ public final class ClientRecovery {
      * Counters of what can break a connection.
      *
      * @param changes the faults, and the changes of processes, roles and slots
-     * @param disruptedClients the clients whose connection or blocking read a running embedded node has ended
+     * @param disruptedClients how often a running embedded node has paused clients, or ended a connection or a read
      */
     private record Counts(long changes, long disruptedClients) {}
 
@@ -78,6 +80,11 @@ public final class ClientRecovery {
         return registration;
     }
 
+    /** Makes a cleanup after a fault end the late polls of all clients, also of those that are not registered. */
+    public void endLatePolls() {
+        endsLatePolls = true;
+    }
+
     /** Returns true if anything since the last cleanup can have broken a connection. */
     public boolean isDisrupted() {
         return !deployment.query(this::counts).equals(afterLastCleanup);
@@ -88,9 +95,11 @@ public final class ClientRecovery {
         boolean changed = changes() != afterLastCleanup.changes(); // The cleanup itself records changes.
         boolean afterFault = !counts().equals(afterLastCleanup);
         clients.forEach(each -> warnOnFailure(each, () -> each.client.beforeCleanup(afterFault)));
+        LatePolls polls = afterFault && endsLatePolls ? new LatePolls(deployment) : null;
         cleanup.run();
         Counts after = counts();
-        boolean disrupted = changed || after.disruptedClients() != afterLastCleanup.disruptedClients();
+        boolean disrupted =
+                changed || after.disruptedClients() != afterLastCleanup.disruptedClients() || hasAbandonedPop();
         if (disrupted) {
             // A client that only reads, such as a subscriber, would never detect a half-open socket.
             StaleClientSockets.reset(deployment.launcher().runtime().network());
@@ -104,11 +113,33 @@ public final class ClientRecovery {
             });
             warnOnFailure(each, each.client::recordSubscriptions);
         }
-        if (disrupted && !clients.isEmpty() && !deployment.usesRedisServer()) {
+        boolean hasEndedPolls = polls != null && polls.timeOut();
+        if (hasEndedPolls || (disrupted && !clients.isEmpty() && !deployment.usesRedisServer())) {
             cleanup.run(); // A client that reconnects sends the commands that the last test left in its queue.
             after = counts();
         }
         afterLastCleanup = after;
+    }
+
+    /** Runs a cleanup that leaves all sockets as they are, because the framework has shared no client. */
+    public void cleanUpNodes(Runnable cleanup) {
+        LatePolls polls = endsLatePolls && !counts().equals(afterLastCleanup) ? new LatePolls(deployment) : null;
+        cleanup.run();
+        if (polls != null && polls.timeOut()) {
+            cleanup.run(); // Writes can have waited behind a poll.
+        }
+        afterLastCleanup = counts();
+    }
+
+    /** A client can also give up without a fault, as when the clock is frozen or a test cancels a call. */
+    private boolean hasAbandonedPop() {
+        AtomicBoolean found = new AtomicBoolean();
+        if (deployment.launcher().runningEmbeddedNodes().stream()
+                .anyMatch(node -> node.data().hasBlockedClients())) {
+            clients.forEach(
+                    each -> warnOnFailure(each, () -> found.compareAndSet(false, each.client.hasAbandonedPop())));
+        }
+        return found.get();
     }
 
     private long changes() {

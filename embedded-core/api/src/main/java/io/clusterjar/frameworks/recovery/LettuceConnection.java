@@ -1,26 +1,28 @@
 package io.clusterjar.frameworks.recovery;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The recovery of one connection of Lettuce. It ends the reconnect delay, after which Lettuce resends its commands and
  * subscribes again. It never closes a silent channel, because the cleanup has already reset the half-open sockets.
+ *
+ * <p>Lettuce keeps a connection after a command timeout, so pops can queue on it. The server ends them until a PING
+ * behind them returns.
  */
 final class LettuceConnection {
-    /** A channel that is silent for longer is in a blocking command that {@link #BLOCKING} does not list. */
+    /** A channel that is silent for longer is in a blocking command that the cleanup cannot end. */
     private static final long PING_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A resent pop can outlast its command timeout, and then lose an element. Most pops end within this time. */
-    private static final long RESENT_POP_NS = TimeUnit.SECONDS.toNanos(2);
-
-    private static final Pattern BLOCKING = Pattern.compile("XREAD.*|B[LRZ]M?POP.*|BLMOVE|WAIT.*");
+    private static final Duration EVENT_LOOP_TIMEOUT = Duration.ofSeconds(5);
 
     /** Enough to try each node of a cluster. More failures mean that the server is gone or rejects the login. */
     private static final int MAX_RECONNECTS = 100;
@@ -32,7 +34,13 @@ final class LettuceConnection {
     private long pingSentNs;
     private int reconnects;
 
-    private boolean wasDisconnected;
+    /** True after a disconnect or an abandoned command, which have delayed the following commands. */
+    private boolean isLate;
+
+    /** The blocking command that delays the PING. */
+    private @Nullable LettuceCommand blocker;
+
+    private @Nullable LettuceCommand lastFailed;
 
     /** @param portsToLeave the ports from which to disconnect once, so that Lettuce queries the sentinels again */
     LettuceConnection(Reflected connection, Set<Integer> portsToLeave) {
@@ -63,11 +71,26 @@ final class LettuceConnection {
         return !channel.isNull() && channel.call("isActive").isTrue();
     }
 
-    /** Takes the next step. Returns true if nothing is left to do. */
-    boolean advance() {
+    /** Returns true if Lettuce has given up a pop or group read that has no reply yet. */
+    boolean hasAbandonedPop() {
         Reflected channel = endpoint.field("channel");
         if (!isActive(channel)) {
-            wasDisconnected = true;
+            return false;
+        }
+        CompletableFuture<Boolean> found = onEventLoop(
+                channel, () -> LettuceCommand.of(channel).stream().anyMatch(it -> it.takesData() && it.isAbandoned()));
+        return Polling.resultOf("the event loop of Lettuce responds", found, EVENT_LOOP_TIMEOUT);
+    }
+
+    /**
+     * Takes the next step. Returns true if nothing is left to do.
+     *
+     * @param polls null if the server may not be an embedded node, so that a late pop must end by itself
+     */
+    boolean advance(@Nullable LatePolls polls) {
+        Reflected channel = endpoint.field("channel");
+        if (!isActive(channel)) {
+            isLate = true;
             return connection.call("isClosed").isTrue() || !endReconnectDelay();
         }
         if (channel.call("remoteAddress").value() instanceof InetSocketAddress remote
@@ -80,12 +103,31 @@ final class LettuceConnection {
             return false;
         }
         // On the event loop, no MULTI of another thread can get between the check and the PING.
-        return isInBatch()
+        if (isInBatch()
                 || Polling.resultOf(
                         "the event loop of Lettuce responds",
-                        CompletableFuture.supplyAsync(
-                                () -> isInBatch() || hasPong() || isBlocked(channel),
-                                channel.call("eventLoop").as(Executor.class)));
+                        onEventLoop(channel, () -> isInBatch() || isSettled(channel, polls != null)))) {
+            return true;
+        }
+        if (polls != null && blocker != null) {
+            end(blocker, channel, polls);
+        }
+        return false;
+    }
+
+    private static CompletableFuture<Boolean> onEventLoop(Reflected channel, Supplier<Boolean> check) {
+        return CompletableFuture.supplyAsync(check, channel.call("eventLoop").as(Executor.class));
+    }
+
+    /** Fails a command only once, because the server may already be in the next, which the application awaits. */
+    private void end(LettuceCommand command, Reflected channel, LatePolls polls) {
+        if (command.isPoll()) {
+            polls.timeOut();
+        } else if (!command.equals(lastFailed)
+                && channel.call("localAddress").value() instanceof InetSocketAddress local
+                && polls.fail(local)) {
+            lastFailed = command;
+        }
     }
 
     /** A PING would add a result to a transaction, or wait until the application flushes its pipeline. */
@@ -94,16 +136,29 @@ final class LettuceConnection {
                 || !endpoint.field("autoFlushCommands").isTrue();
     }
 
-    private boolean isBlocked(Reflected channel) {
-        long silentNs = System.nanoTime() - pingSentNs;
-        String command = channel.call("pipeline").call("toMap").elements().stream()
-                .filter(handler -> handler.isA("CommandHandler"))
-                .flatMap(handler -> handler.call("getStack").elements().stream())
-                .findFirst()
-                .map(oldest -> String.valueOf(oldest.call("getType").value()))
-                .orElse("");
-        long limitNs = wasDisconnected && command.startsWith("B") ? RESENT_POP_NS : 0;
-        return isActive(channel) && silentNs >= (BLOCKING.matcher(command).matches() ? limitNs : PING_TIMEOUT_NS);
+    /** Returns true if the PING has returned, or would wait for a blocking command that must or can only stay. */
+    private boolean isSettled(Reflected channel, boolean endsPolls) {
+        List<LettuceCommand> sent = LettuceCommand.of(channel);
+        LettuceCommand oldest =
+                sent.stream().findFirst().filter(LettuceCommand::isBlocking).orElse(null);
+        boolean abandoned = oldest != null && oldest.isAbandoned();
+        blocker = oldest;
+        isLate |= abandoned;
+        if (oldest != null && !abandoned) {
+            boolean canLoseData = oldest.isPoll() && sent.stream().anyMatch(LettuceCommand::takesData);
+            if (!canLoseData || !(endsPolls || isLate)) {
+                return isActive(channel);
+            }
+        }
+        if (hasPong()) {
+            return true;
+        }
+        boolean isSilent = isActive(channel) && System.nanoTime() - pingSentNs >= PING_TIMEOUT_NS;
+        if (isSilent && oldest != null && abandoned && oldest.takesData()) {
+            throw new IllegalStateException("Lettuce has given up a " + oldest.name()
+                    + " that is still blocked on the server, where it can take data. Use a shorter poll timeout");
+        }
+        return isSilent;
     }
 
     /** Sends a PING past the routing and the timeouts. Its reply or error follows all that Lettuce has resent. */

@@ -1,7 +1,9 @@
 package io.clusterjar.frameworks.recovery;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.access.Handles;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.internal.deployment.Deployment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +37,16 @@ public final class LettuceRecovery implements RecoverableClient {
         boolean wasRefreshing = refreshing.get();
         client.call("refreshPartitions"); // Also closes the connections to nodes that the cleanup has removed.
         reconnect();
+        reconnect(); // A redirect can have moved a late pop to a connection that had already answered.
         if (wasRefreshing) { // It can install the topology of the last test.
             Polling.until("an earlier topology refresh has ended", () -> !refreshing.get());
             client.call("refreshPartitions");
         }
+    }
+
+    @Override
+    public boolean hasAbandonedPop() {
+        return connections(Set.of()).stream().anyMatch(LettuceConnection::hasAbandonedPop);
     }
 
     /** Reloads the nodes of a master/replica connection, which Lettuce does five seconds after a Sentinel event. */
@@ -55,7 +63,7 @@ public final class LettuceRecovery implements RecoverableClient {
     public void tryReconnect() {
         List<LettuceConnection> pending = new ArrayList<>(connections(Set.of()));
         Polling.atMost(TRY_TIMEOUT, "all connections of Lettuce are open", () -> {
-            pending.removeIf(it -> it.advance() || it.reconnects() > 2);
+            pending.removeIf(it -> it.advance(null) || it.reconnects() > 2);
             return pending.isEmpty();
         });
     }
@@ -70,8 +78,10 @@ public final class LettuceRecovery implements RecoverableClient {
                 DeploymentMode.of(deployment) == DeploymentMode.SENTINEL
                         ? NodePorts.ofReplicas(deployment)
                         : Set.of()));
+        Deployment nodes = Handles.deployment(deployment);
+        LatePolls polls = nodes.usesRedisServer() ? null : new LatePolls(nodes);
         Polling.until("all connections of Lettuce are open", () -> {
-            pending.removeIf(LettuceConnection::advance);
+            pending.removeIf(it -> it.advance(polls));
             return pending.isEmpty();
         });
     }

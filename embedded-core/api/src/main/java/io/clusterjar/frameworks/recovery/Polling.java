@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /** Waits in real time for a client library, which reports no event for the states that a recovery needs. */
@@ -26,8 +28,15 @@ public final class Polling {
 
     /** Like {@link #until}, for a future. */
     static <T> T resultOf(String description, Future<T> future) {
+        return resultOf(description, future, Duration.ofMillis(Long.MAX_VALUE));
+    }
+
+    /** Also throws after {@code limit}, for a thread that nothing interrupts. */
+    static <T> T resultOf(String description, Future<T> future, Duration limit) {
         try {
-            return future.get();
+            return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("Timed out waiting until " + description, e);
         } catch (ExecutionException e) {
             throw new CompletionException(e.getCause());
         } catch (InterruptedException e) {

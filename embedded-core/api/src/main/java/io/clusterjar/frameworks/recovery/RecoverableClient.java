@@ -18,6 +18,11 @@ public interface RecoverableClient {
         return false;
     }
 
+    /** Returns true if the client has given up a pop or group read that is still blocked. That counts as a fault. */
+    default boolean hasAbandonedPop() {
+        return false;
+    }
+
     /** Records the subscriptions with which a test begins. Must not block. */
     default void recordSubscriptions() {}
 }

@@ -1,6 +1,7 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.node.RedisInstance;
+import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.internal.settings.AnnouncedAddresses;
 import io.clusterjar.internal.settings.ClockSettings;
@@ -384,6 +385,14 @@ public final class Launcher implements AutoCloseable {
         runtime.time().rejoinSystemClock();
         nodes().forEach(node -> node.clock().removeOffset());
         proxies.present().forEach(proxy -> proxy.clock().removeOffset());
+    }
+
+    /** Returns the embedded Redis nodes that are neither down nor paused. */
+    public List<RedisNode> runningEmbeddedNodes() {
+        return nodes().stream()
+                .filter(node -> node.state() == ManagedNode.State.RUNNING && node.instance() instanceof RedisNode)
+                .map(ManagedNode::redisNode)
+                .toList();
     }
 
     /** Applies a test framework's clock settings where the builder has set none. */

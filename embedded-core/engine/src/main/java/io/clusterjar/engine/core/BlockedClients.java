@@ -14,7 +14,6 @@ import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.ValueType;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -571,12 +570,8 @@ public final class BlockedClients implements KeyListener {
         return blocked.size();
     }
 
-    /** Returns the IDs of the clients that wait for a key of this name with a timeout. */
-    public List<Long> pollersOf(byte[] key) {
-        return deadlines.stream()
-                .filter(state -> Arrays.stream(state.keys).anyMatch(name -> Arrays.equals(name.key(), key)))
-                .map(state -> state.client.id())
-                .toList();
+    long nextSequence() {
+        return nextSequence;
     }
 
     public int countWithDeadline() {

@@ -48,6 +48,7 @@ public final class Pauses {
     private final CommandChecks checks;
     private final Listener listener;
     private boolean idle = true;
+    private long clientPauses;
     private Timers.@Nullable Timer timer;
 
     /**
@@ -77,7 +78,13 @@ public final class Pauses {
         modes[i] = active && modes[i] == Mode.ALL ? Mode.ALL : mode;
         sinceMs[i] = active ? sinceMs[i] : nowMs;
         untilMs[i] = active ? Math.max(untilMs[i], until) : until;
+        clientPauses += purpose == Purpose.CLIENT_COMMAND ? 1 : 0;
         schedule();
+    }
+
+    /** Returns the number of {@code CLIENT PAUSE} commands so far. */
+    public long clientPauses() {
+        return clientPauses;
     }
 
     public void end(Purpose purpose) {

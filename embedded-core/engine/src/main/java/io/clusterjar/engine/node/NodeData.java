@@ -1,9 +1,12 @@
 package io.clusterjar.engine.node;
 
+import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.Pauses;
+import io.clusterjar.engine.core.Polls;
 import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.protocol.Args;
@@ -66,9 +69,31 @@ public final class NodeData {
         engine.blockedClients().setHeld(held);
     }
 
-    /** Returns the IDs of the clients that wait for a key of this name with a timeout. */
-    public List<Long> pollersOf(byte[] key) {
-        return engine.blockedClients().pollersOf(key);
+    public Polls polls() {
+        return new Polls(engine);
+    }
+
+    /** Returns true if a client is blocked. Outside a safepoint, the result can be as old as the last one. */
+    public boolean hasBlockedClients() {
+        return engine.blockedClients().count() > 0;
+    }
+
+    /** Ends a {@code CLIENT PAUSE}, and runs the requests that it has postponed. */
+    public void endClientPause() {
+        if (engine.execution().pauses().isActive(Pauses.Purpose.CLIENT_COMMAND)) {
+            engine.execution().pauses().end(Pauses.Purpose.CLIENT_COMMAND);
+            engine.endIteration();
+        }
+    }
+
+    /** Returns the SHA-1 of each cached script. */
+    public List<String> scriptNames() {
+        return scripts.scriptNames();
+    }
+
+    /** Returns the names of the ACL users. */
+    public List<String> userNames() {
+        return engine.access().users().all().stream().map(User::name).toList();
     }
 
     /** Runs and propagates a command without any check, and returns its RESP2 reply. */

@@ -228,9 +228,10 @@ public final class RedisNode implements RedisInstance {
         parts.listeners.releaseMovedPorts();
     }
 
-    /** Returns the number of clients that the node has disconnected, or unblocked by deleting their stream. */
+    /** Returns how often the node has disconnected or paused clients, or unblocked one by deleting its stream. */
     public long disruptedClients() {
         return parts.engine.connections().disconnectedClients()
+                + parts.engine.execution().pauses().clientPauses()
                 + parts.engine.blockedClients().readersOfDeletedKeys();
     }
 

@@ -122,6 +122,10 @@ final class ScriptCache {
                 .toList();
     }
 
+    List<String> names() {
+        return scripts.keySet().stream().sorted().toList();
+    }
+
     void clear() {
         evictable.clear();
         scripts.clear();

@@ -91,6 +91,11 @@ public final class ScriptingService implements CommandSource, FunctionLibraries.
         return pairs;
     }
 
+    /** Returns the SHA-1 of each cached script, sorted. */
+    public List<String> scriptNames() {
+        return runtime == null ? List.of() : runtime.cache().names();
+    }
+
     /** Returns true if a paused script has run for so long that other clients get {@code BUSY}. */
     public boolean isBusy() {
         ScriptRun run = runtime != null && runtime.runner().isPaused()

@@ -187,6 +187,10 @@ public final class FunctionLibraries {
         return libraries.size();
     }
 
+    public List<String> names() {
+        return List.copyOf(libraries.keySet());
+    }
+
     public int functionCount() {
         return functionCount;
     }
