@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -40,6 +41,13 @@ class BackgroundWorkTest {
 
         Jedis connect(int node) {
             return new Jedis(HostAndPort.from(instance.run().redis().node(node).address()));
+        }
+
+        long view() {
+            try (Jedis jedis = connect(0)) {
+                jedis.get("page");
+                return jedis.incr("views");
+            }
         }
 
         void schedule(long periodMs) {
@@ -63,7 +71,7 @@ class BackgroundWorkTest {
         app.run().sleep(Duration.ofMillis(phaseMs));
         long longestMs = 0;
         for (int round = 0; round < 60; round++) {
-            app.execute(() -> {});
+            var unused = app.submit(() -> app.bean(Worker.class).view());
             long startMs = app.run().nowMs();
             app.run().sleep(Duration.ofSeconds(1));
             longestMs = Math.max(longestMs, app.run().nowMs() - startMs);
@@ -92,18 +100,18 @@ class BackgroundWorkTest {
     }
 
     @SimulatedApplication(value = Worker.class, deployment = STANDALONE, seeds = "1")
-    void shouldEndAPauseOfTheTestLateWhenAJobIsDueJustAfterIt(Instance app) {
-        assertThat(sendRounds(app, 1_000, 951)).isBetween(1_049L, 1_050L);
+    void shouldEndAPauseOfTheTestOnTimeWhenAJobIsDueJustAfterIt(Instance app) {
+        assertThat(sendRounds(app, 1_000, 951)).isEqualTo(1_000);
     }
 
     @SimulatedApplication(value = Worker.class, deployment = STANDALONE, seeds = "1")
     void shouldRunAJobOnTimeWhenTheTestWaitsForItAfterItsRequests(Instance app) {
-        sendRounds(app, 65_000, 0);
+        sendRounds(app, 32_500, 0);
 
         app.run().sleep(Duration.ofMillis(5_050));
 
-        assertThat(worker(app).lateMs).containsExactly(0L);
-        assertThat(worker(app).tookMs).hasSize(1);
+        assertThat(worker(app).lateMs).containsExactly(0L, 0L);
+        assertThat(worker(app).tookMs).hasSize(2);
     }
 
     @SimulatedApplication(value = Worker.class, deployment = STANDALONE, replicas = 1, seeds = "1")
@@ -164,6 +172,37 @@ class BackgroundWorkTest {
                 }
             });
         }
+    }
+
+    public static class ReadsAtOnce implements Scenario {
+        @Override
+        public void run(Instances apps) {
+            Instance app = apps.any();
+            app.execute(() -> {
+                try (Jedis master = worker(app).connect(0);
+                        Jedis replica = worker(app).connect(1)) {
+                    for (int i = 0; app.run().nowMs() < 80; i++) {
+                        master.set("session:" + i, "user");
+                        if (replica.get("session:" + i) == null) {
+                            app.run().reached("stale");
+                        }
+                    }
+                }
+            });
+        }
+    }
+
+    @Test
+    void shouldLetTheSeedDecideWhetherTheFirstReadsAreStale() {
+        Simulation simulation = Simulation.of(EmbeddedRedis.builder().replicas(1))
+                .endsWithThreads()
+                .workload(ApplicationWorkload.of(Worker.class).scenario(ReadsAtOnce.class));
+
+        assertThat(IntStream.rangeClosed(1, 10).mapToObj(seed -> simulation
+                        .runSeed(seed, FaultPlan.NONE)
+                        .probes()
+                        .contains("stale")))
+                .contains(true, false);
     }
 
     @Test

@@ -121,6 +121,7 @@ class CallFaultTest {
         app.execute(() -> {
             try (Jedis jedis = new Jedis(master.host(), master.port())) {
                 jedis.set("order", "open");
+                assertThat(jedis.waitReplicas(1, 0)).isEqualTo(1);
                 assertThat(jedis.set("order", "paid")).isEqualTo("OK");
             }
         });

@@ -21,7 +21,7 @@ public final class CallDelays {
     private static final long CATCH_UP_NS = 125_000_000;
 
     /** Not a round number, so that periodic requests do not always fall into that part. */
-    private static final long CATCH_UP_PERIOD_NS = 877_000_000;
+    private static final int CATCH_UP_PERIOD_NS = 877_000_000;
 
     private final RandomGenerator random;
 
@@ -40,9 +40,10 @@ public final class CallDelays {
                 .launcher()
                 .runtime()
                 .network();
+        long phaseNs = scheduler.run().random("replication phase").nextInt(CATCH_UP_PERIOD_NS);
         ReplicationTransit.set(network, link -> {
             CallDelays delays = new CallDelays(scheduler, "replication " + link.from() + " " + link.to());
-            return () -> scheduler.nowNs() % CATCH_UP_PERIOD_NS < CATCH_UP_NS ? 0 : delays.nextNs();
+            return () -> (scheduler.nowNs() + phaseNs) % CATCH_UP_PERIOD_NS < CATCH_UP_NS ? 0 : delays.nextNs();
         });
     }
 

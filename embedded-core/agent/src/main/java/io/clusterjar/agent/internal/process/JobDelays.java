@@ -1,13 +1,22 @@
 package io.clusterjar.agent.internal.process;
 
+import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.internal.simulation.app.AppCall;
 import io.clusterjar.internal.simulation.app.AppInstances;
+import io.clusterjar.internal.simulation.app.RecentCalls;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes background jobs meet the test's requests. Both last a few milliseconds, so they would rarely overlap by chance.
  *
  * <p>A job is what a thread of an instance does after a timer. If the test's next requests are near, the timer fires
- * late, or the thread is held after one of its calls. If the job is due just after the requests, the test's pause ends
- * late instead. Nothing is delayed during a request, or unless the test sends rounds of requests.
+ * late, or the thread is held after one of its calls. Nothing is delayed during a request, or unless the test sends
+ * rounds of requests. A race needs a call of one side between two calls of the other, so earlier runs of the job and
+ * earlier requests must have made that many.
  *
  * <p>Choices are hashes, as in {@link Scheduler}. Used only by the thread that has control.
  */
@@ -20,9 +29,6 @@ public final class JobDelays {
     /** The part of a job's delay that can lie between two calls. It is G1's default target for a pause. */
     private static final long MAX_HOLD_NS = 200_000_000;
 
-    private static final int TEST_DELAY_DIVISOR = 20;
-    private static final long MAX_TEST_DELAY_NS = 50_000_000;
-
     /** The shortest lead of one side over the other. A lead is this, doubled up to six times. */
     private static final long MIN_LEAD_NS = 100_000;
 
@@ -31,31 +37,76 @@ public final class JobDelays {
     /** Whole requests must fit into a hold. */
     private static final int HOLD_LEAD_FACTOR = 4;
 
-    /** The calls that a job is assumed to make before its first run has shown more. */
+    /** The calls that are still expected of a job that has made as many before, although its last run made fewer. */
     private static final int MIN_CALLS = 3;
 
     private final Scheduler scheduler;
     private final SimProcess test;
     private final AppInstances instances;
 
-    /** One run of a job. After its call number {@code heldCall}, if any, it waits until {@code resumeNs}. */
-    static final class JobRun {
-        final long startNs;
-        final long heldCall;
-        final long resumeNs;
-        long calls;
+    /** The most calls of one run, by instance and thread pool. Any thread of a pool can get the next run. */
+    private final Map<String, Long> mostCalls = new HashMap<>();
 
-        JobRun(long startNs, long heldCall, long resumeNs) {
-            this.startNs = startNs;
-            this.heldCall = heldCall;
-            this.resumeNs = resumeNs;
-        }
-    }
+    private final Map<String, List<JobRun>> runs = new HashMap<>();
 
-    public JobDelays(SimProcess test, AppInstances instances) {
+    /** Requests before the test's first pause can be its set-up, and do not predict the rounds. */
+    private boolean testHasPaused;
+
+    private JobDelays(SimProcess test, AppInstances instances) {
         this.scheduler = test.scheduler();
         this.test = test;
         this.instances = instances;
+    }
+
+    /**
+     * Enables the delays in a run, unless the setting turns them off.
+     *
+     * @throws IllegalArgumentException if the setting is invalid
+     */
+    public static void install(SimProcess test, AppInstances instances) {
+        String value = FrameworkDefaults.setting(RecentCalls.DELAY_PROPERTY, null)
+                .orElse("true")
+                .strip();
+        if (value.equalsIgnoreCase("true")) {
+            JobDelays delays = new JobDelays(test, instances);
+            test.scheduler().setJobDelays(delays);
+            instances.calls().setListener(delays::onCall);
+        } else if (value.equalsIgnoreCase("false")) {
+            instances.calls().recent().onDelaysDisabled();
+        } else {
+            throw new IllegalArgumentException(
+                    RecentCalls.DELAY_PROPERTY + "=" + value + " is not one of [true, false]");
+        }
+    }
+
+    /** Counts a call of an instance for the jobs or the requests that may have caused it. */
+    private void onCall(AppCall call) {
+        boolean inRequest = instances.coverage().hasOpenRequests();
+        boolean ofJob = false;
+        for (JobRun job : runsOf(call.client())) {
+            if (job.countCall(call, scheduler.nowNs(), inRequest)) {
+                mostCalls.merge(job.pool, job.calls(), Math::max);
+                ofJob = true;
+            }
+        }
+        if (inRequest && !ofJob && testHasPaused) {
+            instances.coverage().onCallOfRequest();
+        }
+    }
+
+    /** Returns the runs of an instance that can still make a call. */
+    private List<JobRun> runsOf(String instance) {
+        List<JobRun> current = runs.computeIfAbsent(instance, unused -> new ArrayList<>());
+        current.removeIf(job -> job.isOver(scheduler.nowNs()));
+        return current;
+    }
+
+    void onTestPaused() {
+        testHasPaused = true;
+    }
+
+    RecentCalls.Delay report(Task task, RecentCalls.DelayKind kind) {
+        return instances.calls().recent().startDelay(task.process().name(), task.name(), kind);
     }
 
     boolean isOfTest(Task task) {
@@ -67,34 +118,48 @@ public final class JobDelays {
     }
 
     /** Plans the run of a job whose timer is due now. */
-    JobRun plan(Task task, long pauseNs, long lastCalls) {
+    JobRun plan(Task task, long pauseNs, @Nullable JobRun previous) {
+        JobRun job = chooseRun(task, pauseNs, previous == null ? 0 : previous.waits());
+        List<JobRun> current = runsOf(task.process().name());
+        if (previous != null && previous.waits() == 0 && previous.calls() == 0) {
+            current.remove(previous); // A thread that polls would fill the list.
+        }
+        current.add(job);
+        return job;
+    }
+
+    private JobRun chooseRun(Task task, long pauseNs, long lastWaits) {
         long nowNs = scheduler.nowNs();
         long latestNs = nowNs + Math.min(pauseNs / JOB_DELAY_DIVISOR, MAX_JOB_DELAY_NS);
         long requestNs = Task.NEVER;
         for (Task sender : test.tasks()) {
             requestNs = Math.min(requestNs, sender.timer().nextRequestNs(requests()));
         }
-        if (requestNs > latestNs
+        String pool = poolOf(task);
+        long calls = mostCalls.getOrDefault(pool, 0L);
+        boolean fitsInRequest = calls > 0 && instances.coverage().hasSeenSeveralCalls();
+        if ((calls < 2 && !fitsInRequest)
+                || requestNs > latestNs
                 || instances.coverage().hasOpenRequests()
                 || !instances.isServing(task.process().name())) {
-            return new JobRun(nowNs, 0, 0);
+            return new JobRun(pool, nowNs, 0, 0);
         }
-        long heldCall = choose(task, 0, Math.max(MIN_CALLS, lastCalls) + 1);
+        long gaps = calls < 2 ? 0 : Math.max(Math.min(calls, MIN_CALLS), lastWaits) - 1;
+        // Choice 0 is a late start without a hold. An asynchronous job has no wait at which it could be held.
+        long first = fitsInRequest || lastWaits == 0 ? 0 : 1;
+        long heldCall = first + choose(task, 0, gaps + 1 - first);
         long resumeNs = Math.min(latestNs, requestNs + leadNs(task) * (heldCall == 0 ? 1 : HOLD_LEAD_FACTOR));
-        return new JobRun(heldCall == 0 ? resumeNs : Math.max(nowNs, resumeNs - MAX_HOLD_NS), heldCall, resumeNs);
+        return new JobRun(pool, heldCall == 0 ? resumeNs : Math.max(nowNs, resumeNs - MAX_HOLD_NS), heldCall, resumeNs);
     }
 
-    /** Returns the time by which a pause of the test, which is due now, ends late. */
-    long delayOfTestNs(Task task, long pauseNs) {
-        long jobNs = Task.NEVER;
-        for (SimProcess process : scheduler.processes()) {
-            for (Task other : process.tasks()) {
-                jobNs = Math.min(jobNs, other.timer().nextJobNs());
-            }
+    /** Returns the names of the instance and the thread, without the thread's number. */
+    private static String poolOf(Task task) {
+        String name = task.name();
+        int end = name.length();
+        while (end > 0 && Character.isDigit(name.charAt(end - 1))) {
+            end--;
         }
-        long limitNs = Math.min(pauseNs / TEST_DELAY_DIVISOR, MAX_TEST_DELAY_NS);
-        long distanceNs = jobNs - scheduler.nowNs();
-        return distanceNs > limitNs ? 0 : Math.min(limitNs, distanceNs + leadNs(task));
+        return task.process().name() + " " + name.substring(0, end);
     }
 
     private long leadNs(Task task) {

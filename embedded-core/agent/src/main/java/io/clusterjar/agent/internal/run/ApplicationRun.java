@@ -72,7 +72,7 @@ final class ApplicationRun implements Instances {
         }
         ApplicationLogs.printHeading(run.seed());
         spec.all().forEach(this::addInstances);
-        scheduler.setJobDelays(new JobDelays(test, AppWorkload.instancesOf(run)));
+        JobDelays.install(test, AppWorkload.instancesOf(run));
         CallDelays.delayReplication(scheduler);
         var unused = Hosts.of(run).add(TEST, Host.Kind.PLAIN, test::isAlive);
         // Keeps a run that ends with its threads alive while instances are down before their first start.

@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One Redis command, SQL statement or HTTP request, from its client's view. Used only by the thread that has control. */
-public final class AppCall {
+public final class AppCall implements RecentCalls.Line {
     private static final int MAX_SHOWN_CHARS = 160;
     private static final int MAX_RESULT_CHARS = 60;
     private static final String UNKNOWN_COMMAND = "ERR unknown command";
@@ -37,6 +37,7 @@ public final class AppCall {
     private String thread;
     private long sentNs;
     private long executedNs;
+    private long endedNs;
     private long replicaLagBytes;
     private @Nullable Interruption interruption;
     private @Nullable String result;
@@ -62,6 +63,11 @@ public final class AppCall {
         return stream.peerEndpoint();
     }
 
+    /** Returns the time at which the call ended, or the current time if it has not. */
+    public long lastActiveNs() {
+        return result == null ? calls.nowNs() : endedNs;
+    }
+
     /** Names the thread that has waited for the call, if a client library has sent it from another one. */
     public void setThread(String name) {
         thread = name;
@@ -79,7 +85,7 @@ public final class AppCall {
     public void onExecuted() {
         executedNs = calls.nowNs();
         replicaLagBytes = text.protocol() == CallText.Protocol.REDIS ? calls.lagBytes(server()) : 0;
-        calls.moveToEnd(this);
+        calls.recent().moveToEnd(this);
     }
 
     /** Ends the call. Returns false if the caller must end the connection instead of delivering the reply. */
@@ -104,6 +110,7 @@ public final class AppCall {
 
     private void end(String reply, Outcome outcome) {
         result = ReportText.truncate(reply, MAX_RESULT_CHARS);
+        endedNs = calls.nowNs();
         calls.onEnded(this, sentNs, outcome);
     }
 
@@ -124,6 +131,7 @@ public final class AppCall {
     }
 
     /** Returns one line with the time, the client and the thread. */
+    @Override
     public String describe() {
         return ReportText.escape(calls.formatTime(executedNs) + " " + client + " [" + thread + "] " + withResult());
     }

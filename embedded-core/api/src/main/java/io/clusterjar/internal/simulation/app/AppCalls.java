@@ -12,20 +12,17 @@ import io.clusterjar.internal.timeline.TimelineRecorder;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The calls of a simulated application and its test: the last ones, and their faults. Used only by the thread that has control. */
 public final class AppCalls {
-    private static final int MAX_RECENT = 40;
-
     /** A fault that waits for a call. */
     public interface Trigger {
         /** Returns what happens to a call, or null. A call that an older fault has taken is only counted. */
@@ -42,11 +39,11 @@ public final class AppCalls {
     private final Deployment deployment;
     private final RequestCoverage coverage;
     private final CallPlaces places = new CallPlaces();
-    private final Deque<AppCall> recent = new ArrayDeque<>();
+    private final RecentCalls recent = new RecentCalls(this);
     private final List<Trigger> triggers = new ArrayList<>();
     private final Map<FaultValue, Hit> hits = new LinkedHashMap<>();
     private long startNs;
-    private boolean frozen;
+    private Consumer<AppCall> listener = call -> {};
 
     AppCalls(Deployment deployment, RequestCoverage coverage) {
         this.deployment = deployment;
@@ -58,9 +55,13 @@ public final class AppCalls {
         startNs = nowNs();
     }
 
-    /** Keeps the last calls as they are, because the run has failed. */
-    void freeze() {
-        frozen = true;
+    public RecentCalls recent() {
+        return recent;
+    }
+
+    /** Sets the listener that the sending thread calls for each call of an instance that has started. */
+    public void setListener(Consumer<AppCall> listener) {
+        this.listener = listener;
     }
 
     public void add(Trigger trigger) {
@@ -111,18 +112,19 @@ public final class AppCalls {
 
     /** Describes the last calls, in the order in which they reached their servers. */
     public List<String> describeRecent() {
-        return recent.stream().map(AppCall::describe).toList();
+        return recent.describe();
     }
 
     /** Returns the interruption of the oldest fault that selects the call. The calls of a start-up and of the test have none. */
     AppCall.@Nullable Interruption onSent(AppCall call) {
-        moveToEnd(call);
+        recent.moveToEnd(call);
         if (isRequestOfTest(call)) {
             coverage.onRequestStarted(instanceAt(call.server()));
         }
         if (!deployment.instances().isServing(call.client())) {
             return null;
         }
+        listener.accept(call);
         if (call.isOnFaultyLink()) {
             coverage.onFaultMet();
         }
@@ -136,15 +138,6 @@ public final class AppCalls {
             }
         }
         return first;
-    }
-
-    void moveToEnd(AppCall call) {
-        if (!frozen) {
-            if (!recent.removeLastOccurrence(call) && recent.size() == MAX_RECENT) {
-                recent.remove();
-            }
-            recent.add(call);
-        }
     }
 
     void onEnded(AppCall call, long sentNs, Outcome outcome) {

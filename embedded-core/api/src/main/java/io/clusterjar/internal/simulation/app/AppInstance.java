@@ -172,7 +172,7 @@ public final class AppInstance {
 
     /** Marks the run's violation on this instance in the timeline and the report, if one of its threads found it. */
     public void onViolation(String message) {
-        deployment.instances().calls().freeze();
+        deployment.instances().calls().recent().freeze();
         if (process.ownsCurrentThread()) {
             lastError = summary(message);
             recorder.record(EventKind.VIOLATION, lane, null, lastError);

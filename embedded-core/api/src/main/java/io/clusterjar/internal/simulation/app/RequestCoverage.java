@@ -23,9 +23,15 @@ public final class RequestCoverage {
 
     private long started;
 
+    /** The requests minus their calls, since no request was last in progress. */
+    private long requestsWithoutCall;
+
+    private boolean severalCalls;
+
     public void onRequestStarted(String instance) {
         openByInstance.merge(instance, 1, Integer::sum);
         started++;
+        requestsWithoutCall = open == 0 ? 1 : requestsWithoutCall + 1;
         if (++open > 1) {
             probes.add(OVERLAP);
         }
@@ -34,6 +40,15 @@ public final class RequestCoverage {
     public void onRequestEnded(String instance) {
         openByInstance.merge(instance, -1, Integer::sum);
         open--;
+    }
+
+    public void onCallOfRequest() {
+        severalCalls |= --requestsWithoutCall < 0;
+    }
+
+    /** Returns true if a request, or a group of overlapping ones, has made more than one call per request. */
+    public boolean hasSeenSeveralCalls() {
+        return severalCalls;
     }
 
     public long startedRequests() {
