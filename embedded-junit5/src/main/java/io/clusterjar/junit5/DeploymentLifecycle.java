@@ -9,8 +9,8 @@ package io.clusterjar.junit5;
  *
  * <p>After a test with a fault, a failover, a slot move, {@code CLIENT KILL} or {@code CLIENT PAUSE}, a reset reconnects
  * the clients that were injected into {@code @BeforeAll} or a per-class instance. With Redisson, that can take seconds.
- * A pop or group read with a timeout can end early. The faults of earlier tests are also removed before
- * {@code @BeforeAll} methods and before the argument factory of a test.
+ * A pop or group read with a timeout ends early if it began after the fault. The faults of earlier tests are also
+ * removed before {@code @BeforeAll} methods and before the argument factory of a test.
  *
  * <p>On real servers, that does not cover {@code CLIENT KILL}, or the writes that a client resends when it reconnects;
  * use the client once more in that test. A warning reports a subscription that its library has lost, and a library

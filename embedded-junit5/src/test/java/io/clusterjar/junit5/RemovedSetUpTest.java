@@ -48,6 +48,7 @@ class RemovedSetUpTest {
             master.execute("FUNCTION", "LOAD", "#!lua name=shop\nredis.register_function('f', function() end)");
             master.execute("CONFIG", "SET", "masterauth", "secret");
             master.execute("ACL", "SETUSER", "billing");
+            master.pause();
         }
     }
 
@@ -85,7 +86,12 @@ class RemovedSetUpTest {
     }
 
     @RedisCluster(lifecycle = DeploymentLifecycle.PER_CLASS_WITHOUT_RESET)
-    static class WithoutReset extends EveryKind {}
+    static class WithoutReset extends FailsTwice {
+        @BeforeAll
+        static void prepare(RedisDeployment redis) {
+            redis.node(0).execute("SET", "b", "1");
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(classes = {OnlyReads.class, WithoutReset.class})

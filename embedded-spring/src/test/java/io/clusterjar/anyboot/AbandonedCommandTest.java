@@ -151,10 +151,28 @@ class AbandonedCommandTest {
     }
 
     @Test
-    void shouldKeepAPollWhenTheTestHadNoFault() throws Exception {
+    void shouldTimeOutThePollOfAnotherClientWhenAnEndedClientPauseHasDelayedIt() throws Exception {
+        start(true);
+        try (Jedis jedis = new Jedis(redis.node(0).host(), redis.port())) {
+            redis.node(0).execute("CLIENT", "PAUSE", "600000", "WRITE");
+            var late = CompletableFuture.supplyAsync(() -> jedis.brpop((int) POLL_SECONDS, "jobs"));
+            awaitBlockedClient();
+            redis.node(0).execute("CLIENT", "UNPAUSE");
+            commands.ping().get();
+
+            cleanUp();
+
+            assertThat(late.get(20, TimeUnit.SECONDS)).isNullOrEmpty();
+        }
+    }
+
+    @Test
+    void shouldKeepAPollWhenItBeganBeforeTheFault() throws Exception {
         start(true);
         var awaited = commands.brpop(POLL_SECONDS, "jobs");
         awaitBlockedClient();
+        cleanUp();
+        redis.node(0).pause();
 
         cleanUp();
 

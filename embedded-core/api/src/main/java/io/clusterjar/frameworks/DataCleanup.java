@@ -29,8 +29,8 @@ public final class DataCleanup {
         handle.healAll();
         Await await = handle.await().fastForward();
         await.until("all sleeping nodes to resume", () -> handle.faults().isEmpty());
-        deployment.atSafepoint(() ->
-                launcher.runningEmbeddedNodes().forEach(node -> node.data().endClientPause()));
+        deployment.atSafepoint(
+                () -> launcher.embeddedNodes().forEach(node -> node.data().endClientPause()));
         if (!converges(deployment)) { // For example, a cluster node has lost its configuration.
             reset(deployment, new SavedIndexes(handle));
             return;

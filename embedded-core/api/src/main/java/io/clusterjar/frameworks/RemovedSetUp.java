@@ -22,6 +22,9 @@ public final class RemovedSetUp {
     private static final int MAX_NAMES_PER_KIND = 2;
     private static final int MAX_NAME_CHARS = 40;
 
+    /** Far below the number of keys that are examined, so that a count is exact. */
+    private static final int MAX_COUNT = 1000;
+
     private final Deployment deployment;
     private final Set<SetUpItem> removedFromStart = new LinkedHashSet<>();
 
@@ -107,10 +110,11 @@ public final class RemovedSetUp {
 
     private static String names(List<SetUpItem> items) {
         int more = items.size() - MAX_NAMES_PER_KIND;
+        String count = more > MAX_COUNT ? "over " + MAX_COUNT : String.valueOf(more);
         return items.stream()
                 .limit(MAX_NAMES_PER_KIND)
                 .map(item -> ReportText.escape(new String(item.bytes(), StandardCharsets.UTF_8)))
                 .map(name -> "'" + ReportText.truncate(name, MAX_NAME_CHARS) + "'")
-                .collect(Collectors.joining(", ", "", more > 0 ? " and " + more + " more" : ""));
+                .collect(Collectors.joining(", ", "", more > 0 ? " and " + count + " more" : ""));
     }
 }

@@ -49,11 +49,12 @@ record SetUpItem(Kind kind, String name) {
             Set<SetUpItem> items = withoutKeys(masters);
             int limit = items.size() + MAX_KEYS;
             for (ManagedNode master : masters) {
+                long nowMs = master.redisNode().data().env().clock().nowMs();
                 for (Database database :
                         master.redisNode().data().dataset().databases().all()) {
                     database.forEachWhile(entry -> {
                         boolean fits = items.size() < limit;
-                        if (fits) {
+                        if (fits && !entry.isExpired(nowMs)) {
                             items.add(new SetUpItem(Kind.KEY, new String(entry.key(), StandardCharsets.ISO_8859_1)));
                         }
                         return fits;
@@ -83,7 +84,7 @@ record SetUpItem(Kind kind, String name) {
 
     private static List<ManagedNode> masters(Deployment deployment) {
         return deployment.nodes().stream()
-                .filter(node -> node.isRunning() && node.isMaster())
+                .filter(node -> node.managedNode().state() != ManagedNode.State.DOWN && node.isMaster())
                 .map(Server::managedNode)
                 .toList();
     }

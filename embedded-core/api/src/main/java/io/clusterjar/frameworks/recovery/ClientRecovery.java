@@ -34,6 +34,7 @@ public final class ClientRecovery {
     private static final System.Logger LOG = LazyLogger.of(ClientRecovery.class);
 
     private final Deployment deployment;
+    private final LatePolls polls;
     private final Duration timeout;
     private final List<Registration> clients = new CopyOnWriteArrayList<>();
     private volatile Counts afterLastCleanup;
@@ -69,6 +70,7 @@ public final class ClientRecovery {
 
     ClientRecovery(RedisDeployment handle, Duration timeout) {
         this.deployment = Handles.deployment(handle);
+        this.polls = new LatePolls(deployment);
         this.timeout = timeout;
         afterLastCleanup = deployment.query(this::counts);
     }
@@ -83,6 +85,7 @@ public final class ClientRecovery {
     /** Makes a cleanup after a fault end the late polls of all clients, also of those that are not registered. */
     public void endLatePolls() {
         endsLatePolls = true;
+        polls.forgetFaults();
     }
 
     /** Returns true if anything since the last cleanup can have broken a connection. */
@@ -95,7 +98,9 @@ public final class ClientRecovery {
         boolean changed = changes() != afterLastCleanup.changes(); // The cleanup itself records changes.
         boolean afterFault = !counts().equals(afterLastCleanup);
         clients.forEach(each -> warnOnFailure(each, () -> each.client.beforeCleanup(afterFault)));
-        LatePolls polls = afterFault && endsLatePolls ? new LatePolls(deployment) : null;
+        if (afterFault) {
+            polls.beforeCleanup();
+        }
         cleanup.run();
         Counts after = counts();
         boolean disrupted =
@@ -113,9 +118,8 @@ public final class ClientRecovery {
             });
             warnOnFailure(each, each.client::recordSubscriptions);
         }
-        boolean hasEndedPolls = polls != null && polls.timeOut();
-        if (hasEndedPolls || (disrupted && !clients.isEmpty() && !deployment.usesRedisServer())) {
-            cleanup.run(); // A client that reconnects sends the commands that the last test left in its queue.
+        if (disrupted && !deployment.usesRedisServer()) {
+            removeLateCommands(cleanup);
             after = counts();
         }
         afterLastCleanup = after;
@@ -123,18 +127,29 @@ public final class ClientRecovery {
 
     /** Runs a cleanup that leaves all sockets as they are, because the framework has shared no client. */
     public void cleanUpNodes(Runnable cleanup) {
-        LatePolls polls = endsLatePolls && !counts().equals(afterLastCleanup) ? new LatePolls(deployment) : null;
+        boolean afterFault = !counts().equals(afterLastCleanup);
         cleanup.run();
-        if (polls != null && polls.timeOut()) {
-            cleanup.run(); // Writes can have waited behind a poll.
+        if (afterFault && !deployment.usesRedisServer()) {
+            removeLateCommands(cleanup);
         }
         afterLastCleanup = counts();
+    }
+
+    /** Commands of the last test can have waited behind a poll, or in the queue of a client that has reconnected. */
+    private void removeLateCommands(Runnable cleanup) {
+        if ((endsLatePolls && polls.timeOut()) || !clients.isEmpty()) {
+            cleanup.run();
+        }
+        if (endsLatePolls) {
+            polls.timeOut(); // A poll can have been in transit.
+            polls.forgetFaults();
+        }
     }
 
     /** A client can also give up without a fault, as when the clock is frozen or a test cancels a call. */
     private boolean hasAbandonedPop() {
         AtomicBoolean found = new AtomicBoolean();
-        if (deployment.launcher().runningEmbeddedNodes().stream()
+        if (deployment.launcher().embeddedNodes().stream()
                 .anyMatch(node -> node.data().hasBlockedClients())) {
             clients.forEach(
                     each -> warnOnFailure(each, () -> found.compareAndSet(false, each.client.hasAbandonedPop())));

@@ -1,10 +1,11 @@
 package io.clusterjar.frameworks.recovery;
 
+import io.clusterjar.engine.core.Polls;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import java.net.InetSocketAddress;
-import java.util.IdentityHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,23 +15,33 @@ import java.util.regex.Pattern;
  */
 final class LatePolls {
     private final Deployment deployment;
-    private final IdentityHashMap<RedisNode, Long> firstLate = new IdentityHashMap<>();
 
-    /** The pops that begin from now on count as late, and so do those of a node that is paused or down. */
     LatePolls(Deployment deployment) {
         this.deployment = deployment;
+    }
+
+    /** Makes the pops that begin from now on count as late, as after a redirect to a restored master. */
+    void beforeCleanup() {
+        forEachNode(Polls::onFault);
+    }
+
+    void forgetFaults() {
+        forEachNode(Polls::forgetFaults);
+    }
+
+    private void forEachNode(Consumer<Polls> action) {
         deployment.atSafepoint(() -> deployment
                 .launcher()
-                .runningEmbeddedNodes()
-                .forEach(node -> firstLate.put(node, node.data().polls().nextSequence())));
+                .embeddedNodes()
+                .forEach(node -> action.accept(node.data().polls())));
     }
 
     /** Times out the late polls, and those that delay another request. Returns true if there was one. */
     boolean timeOut() {
         return deployment.callAtSafepoint(() -> {
             boolean hasEnded = false;
-            for (RedisNode node : deployment.launcher().runningEmbeddedNodes()) {
-                hasEnded |= node.data().polls().timeOutLate(firstLate.getOrDefault(node, 0L));
+            for (RedisNode node : deployment.launcher().embeddedNodes()) {
+                hasEnded |= node.data().polls().timeOutLate();
             }
             return hasEnded;
         });

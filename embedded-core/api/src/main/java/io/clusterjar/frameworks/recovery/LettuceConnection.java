@@ -106,7 +106,7 @@ final class LettuceConnection {
         if (isInBatch()
                 || Polling.resultOf(
                         "the event loop of Lettuce responds",
-                        onEventLoop(channel, () -> isInBatch() || isSettled(channel, polls != null)))) {
+                        onEventLoop(channel, () -> isInBatch() || isSettled(channel)))) {
             return true;
         }
         if (polls != null && blocker != null) {
@@ -137,7 +137,7 @@ final class LettuceConnection {
     }
 
     /** Returns true if the PING has returned, or would wait for a blocking command that must or can only stay. */
-    private boolean isSettled(Reflected channel, boolean endsPolls) {
+    private boolean isSettled(Reflected channel) {
         List<LettuceCommand> sent = LettuceCommand.of(channel);
         LettuceCommand oldest =
                 sent.stream().findFirst().filter(LettuceCommand::isBlocking).orElse(null);
@@ -146,7 +146,7 @@ final class LettuceConnection {
         isLate |= abandoned;
         if (oldest != null && !abandoned) {
             boolean canLoseData = oldest.isPoll() && sent.stream().anyMatch(LettuceCommand::takesData);
-            if (!canLoseData || !(endsPolls || isLate)) {
+            if (!canLoseData || !isLate) { // The server ends a poll that began after a fault.
                 return isActive(channel);
             }
         }

@@ -2,6 +2,7 @@ package io.clusterjar.internal.fault;
 
 import io.clusterjar.ActiveFault;
 import io.clusterjar.Fault;
+import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.fault.spec.FaultValue;
@@ -114,6 +115,9 @@ public final class FaultRegistry {
                 entries = all;
                 if (entry.target() != Target.CLUSTER_CLOCK) {
                     disruptionCount.incrementAndGet();
+                    for (RedisNode node : launcher.embeddedNodes()) {
+                        node.data().polls().onFault();
+                    }
                 }
                 recorder.faultHistory()
                         .onInjected(

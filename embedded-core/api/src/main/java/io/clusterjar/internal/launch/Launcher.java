@@ -387,10 +387,10 @@ public final class Launcher implements AutoCloseable {
         proxies.present().forEach(proxy -> proxy.clock().removeOffset());
     }
 
-    /** Returns the embedded Redis nodes that are neither down nor paused. */
-    public List<RedisNode> runningEmbeddedNodes() {
+    /** Returns the embedded Redis nodes that are not down. */
+    public List<RedisNode> embeddedNodes() {
         return nodes().stream()
-                .filter(node -> node.state() == ManagedNode.State.RUNNING && node.instance() instanceof RedisNode)
+                .filter(node -> !node.isDown() && node.instance() instanceof RedisNode)
                 .map(ManagedNode::redisNode)
                 .toList();
     }

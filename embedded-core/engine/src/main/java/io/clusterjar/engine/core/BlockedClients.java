@@ -60,6 +60,8 @@ public final class BlockedClients implements KeyListener {
     private boolean serving;
     private boolean held;
     private long readersOfDeletedKeys;
+    /** The sequence number at the first disruption since the last cleanup. A start counts as one. */
+    long firstLateSequence;
     /** The deadline of the command being retried. It is kept if the command blocks again. */
     private long retryDeadlineMs;
 
@@ -128,6 +130,7 @@ public final class BlockedClients implements KeyListener {
 
     /** Postpones a request until a pause ends. {@code unread} is true if Redis would read the request only then. */
     void postpone(Connection client, Command command, Args args, boolean unread) {
+        onDisruption();
         blockForRetry(BlockingState.Cause.PAUSE, client, command, args, unread);
     }
 
@@ -268,7 +271,9 @@ public final class BlockedClients implements KeyListener {
         if (state.onEnd != null) {
             state.onEnd.run();
         }
-        if (!client.closed) {
+        if (client.closed) {
+            onDisruption();
+        } else {
             clients.scheduleResume(client);
         }
     }
@@ -570,8 +575,9 @@ public final class BlockedClients implements KeyListener {
         return blocked.size();
     }
 
-    long nextSequence() {
-        return nextSequence;
+    /** Records that the commands which block from now on can have been delayed or resent; see {@link Polls}. */
+    void onDisruption() {
+        firstLateSequence = Math.min(firstLateSequence, nextSequence);
     }
 
     public int countWithDeadline() {

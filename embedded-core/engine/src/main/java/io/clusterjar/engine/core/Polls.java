@@ -20,22 +20,26 @@ public final class Polls {
                 .toList();
     }
 
-    /** Returns the number that the next blocking command gets. */
-    public long nextSequence() {
-        return engine.blockedClients().nextSequence();
+    /** Makes the polls that begin from now on count as late. */
+    public void onFault() {
+        engine.blockedClients().onDisruption();
+    }
+
+    /** Makes no poll count as late until the next fault. */
+    public void forgetFaults() {
+        engine.blockedClients().firstLateSequence = Long.MAX_VALUE;
     }
 
     /**
-     * Times out the polls that delay another request of their client, and the pops and group reads from the given
-     * number on. Repeats that for the requests that the node has already received.
+     * Times out the polls that delay another request of their client, and the pops and group reads that began after a
+     * fault. Repeats that for the requests that the node has already received.
      *
      * @return true if a poll has ended
      */
-    public boolean timeOutLate(long fromSequence) {
+    public boolean timeOutLate() {
         boolean hasEnded = false;
         while (true) {
-            List<BlockingState> late =
-                    all().stream().filter(state -> isLate(state, fromSequence)).toList();
+            List<BlockingState> late = all().stream().filter(this::isLate).toList();
             if (late.isEmpty()) {
                 return hasEnded;
             }
@@ -45,9 +49,10 @@ public final class Polls {
         }
     }
 
-    private static boolean isLate(BlockingState state, long fromSequence) {
+    private boolean isLate(BlockingState state) {
         boolean takesData = state.command != null && state.command.has(CommandFlag.WRITE);
-        return state.client.parser.pendingBytes() > 0 || (takesData && state.sequence >= fromSequence);
+        return state.client.parser.pendingBytes() > 0
+                || (takesData && state.sequence >= engine.blockedClients().firstLateSequence);
     }
 
     private List<BlockingState> all() {
