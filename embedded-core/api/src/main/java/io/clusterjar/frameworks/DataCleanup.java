@@ -30,7 +30,7 @@ public final class DataCleanup {
         Await await = handle.await().fastForward();
         await.until("all sleeping nodes to resume", () -> handle.faults().isEmpty());
         deployment.atSafepoint(
-                () -> launcher.embeddedNodes().forEach(node -> node.data().endClientPause()));
+                () -> deployment.embeddedNodes().forEach(node -> node.data().endClientPause()));
         if (!converges(deployment)) { // For example, a cluster node has lost its configuration.
             reset(deployment, new SavedIndexes(handle));
             return;

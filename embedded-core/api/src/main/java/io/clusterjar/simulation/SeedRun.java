@@ -249,8 +249,7 @@ final class SeedRun implements Run, DeploymentListener {
                     WORKLOAD,
                     "threads did not finish within " + Durations.format(settings.convergence) + " of healing: "
                             + threads.describeBlocked() + "\nIf they need more virtual time, raise duration (now "
-                            + Durations.format(settings.duration)
-                            + "), or Simulation.convergence(..) for the time after healing");
+                            + Durations.format(settings.duration) + ") or Simulation.convergence(..)");
         }
     }
 

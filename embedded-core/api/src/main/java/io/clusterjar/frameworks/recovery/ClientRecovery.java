@@ -6,7 +6,6 @@ import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.deployment.Deployment;
-import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.runtime.virtualnet.StaleClientSockets;
 import java.time.Duration;
 import java.util.List;
@@ -149,8 +148,7 @@ public final class ClientRecovery {
     /** A client can also give up without a fault, as when the clock is frozen or a test cancels a call. */
     private boolean hasAbandonedPop() {
         AtomicBoolean found = new AtomicBoolean();
-        if (deployment.launcher().embeddedNodes().stream()
-                .anyMatch(node -> node.data().hasBlockedClients())) {
+        if (deployment.embeddedNodes().stream().anyMatch(node -> node.data().hasBlockedClients())) {
             clients.forEach(
                     each -> warnOnFailure(each, () -> found.compareAndSet(false, each.client.hasAbandonedPop())));
         }
@@ -164,12 +162,9 @@ public final class ClientRecovery {
 
     /** Includes everything up to this thread's last safepoint. A cleanup ends with one, and another would slow it. */
     private Counts counts() {
-        long disruptedClients = 0;
-        for (ManagedNode node : deployment.launcher().nodes()) {
-            if (node.state() != ManagedNode.State.DOWN && node.instance() instanceof RedisNode embedded) {
-                disruptedClients += embedded.disruptedClients();
-            }
-        }
+        long disruptedClients = deployment.embeddedNodes().stream()
+                .mapToLong(RedisNode::disruptedClients)
+                .sum();
         return new Counts(changes(), disruptedClients);
     }
 

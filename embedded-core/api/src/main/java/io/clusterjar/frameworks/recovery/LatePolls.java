@@ -31,7 +31,6 @@ final class LatePolls {
 
     private void forEachNode(Consumer<Polls> action) {
         deployment.atSafepoint(() -> deployment
-                .launcher()
                 .embeddedNodes()
                 .forEach(node -> action.accept(node.data().polls())));
     }
@@ -40,7 +39,7 @@ final class LatePolls {
     boolean timeOut() {
         return deployment.callAtSafepoint(() -> {
             boolean hasEnded = false;
-            for (RedisNode node : deployment.launcher().embeddedNodes()) {
+            for (RedisNode node : deployment.embeddedNodes()) {
                 hasEnded |= node.data().polls().timeOutLate();
             }
             return hasEnded;

@@ -6,6 +6,7 @@ import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.EngineLimitException;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.engine.config.ImportedFiles;
+import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.EngineLimits;
 import io.clusterjar.internal.InternalCalls;
@@ -13,6 +14,7 @@ import io.clusterjar.internal.chaos.ChaosController;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.LinkVerifier;
+import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.managed.ControlPlane;
 import io.clusterjar.internal.managed.EndpointRecord;
 import io.clusterjar.internal.managed.ManagedOptions;
@@ -123,6 +125,14 @@ public final class Deployment {
     public List<AppInstance> allInstances() {
         AppInstances registry = instances;
         return registry == null ? List.of() : registry.all();
+    }
+
+    /** Returns the embedded Redis nodes that are not down. */
+    public List<RedisNode> embeddedNodes() {
+        return launcher.nodes().stream()
+                .filter(node -> node.state() != ManagedNode.State.DOWN && node.instance() instanceof RedisNode)
+                .map(ManagedNode::redisNode)
+                .toList();
     }
 
     public ChaosController chaos() {

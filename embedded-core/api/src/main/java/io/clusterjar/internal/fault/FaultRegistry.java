@@ -115,7 +115,7 @@ public final class FaultRegistry {
                 entries = all;
                 if (entry.target() != Target.CLUSTER_CLOCK) {
                     disruptionCount.incrementAndGet();
-                    for (RedisNode node : launcher.embeddedNodes()) {
+                    for (RedisNode node : deployment.embeddedNodes()) {
                         node.data().polls().onFault();
                     }
                 }

@@ -1,7 +1,6 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.node.RedisInstance;
-import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.internal.settings.AnnouncedAddresses;
 import io.clusterjar.internal.settings.ClockSettings;
@@ -385,14 +384,6 @@ public final class Launcher implements AutoCloseable {
         runtime.time().rejoinSystemClock();
         nodes().forEach(node -> node.clock().removeOffset());
         proxies.present().forEach(proxy -> proxy.clock().removeOffset());
-    }
-
-    /** Returns the embedded Redis nodes that are not down. */
-    public List<RedisNode> embeddedNodes() {
-        return nodes().stream()
-                .filter(node -> !node.isDown() && node.instance() instanceof RedisNode)
-                .map(ManagedNode::redisNode)
-                .toList();
     }
 
     /** Applies a test framework's clock settings where the builder has set none. */
