@@ -114,8 +114,8 @@ public final class EdgeClient {
      *
      * <p>The events are in lists named <code>clusterjar:outbox:{N}</code>, which {@code KEYS} and {@code DBSIZE}
      * include. {@code DEL} and {@code CLUSTER FLUSHSLOT} delete them. {@code FLUSHALL} and {@code FLUSHDB} keep them,
-     * unless the free heap is below six times their size; they then log a warning. An {@code allkeys} eviction policy
-     * that is set later can evict queued events.
+     * unless the free heap is below six times their size; eviction skips them. {@link Outbox#lost()} counts the deleted
+     * events.
      *
      * <p>{@link EdgeRedisBuilder#outboxLimit} applies to each master, beside the queue of {@link Outbox#add}. The bytes
      * include about 50 for each event.

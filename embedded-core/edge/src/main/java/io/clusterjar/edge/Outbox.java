@@ -86,7 +86,10 @@ public final class Outbox {
         return service.pending();
     }
 
-    /** Returns the number of delivered events that the central server was found to have lost, since this start. */
+    /**
+     * Returns the number of events that were found to be lost since this start: queued events that were deleted on this
+     * machine, and delivered ones that the central server has lost. Each loss is also logged as a warning.
+     */
     public long lost() {
         return service.lost();
     }
@@ -96,7 +99,8 @@ public final class Outbox {
      * wait: the next start delivers what is left. With {@link EdgeClient#withEvent}, it waits until no master has such an
      * event, so stop the writers first.
      *
-     * @return false if the timeout elapsed or the outbox was closed first, or if it has found its files damaged meanwhile
+     * @return false if the timeout elapsed or the outbox was closed first, or if it has found its files damaged
+     *     meanwhile. After queued events were deleted on this machine, the first call that would succeed returns false.
      */
     public boolean awaitDelivery(Duration timeout) throws InterruptedException {
         return service.awaitDelivery(Objects.requireNonNull(timeout, "timeout"), sessions);

@@ -15,7 +15,6 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.StartFailedException;
-import io.clusterjar.access.Handles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -201,17 +200,18 @@ class DamagedDirectoryTest {
     void shouldDeliverAsANewSenderWhenTheOutboxFindsDamageAtARestartOfItsNode() throws Exception {
         try (EdgeRedis edge = withOutbox().start()) {
             deliver(edge, 0, 2);
+            central.node(0).execute("CONFIG", "SET", "maxmemory", "1");
+            add(edge, 7, 10);
             replace(OUTBOX_INCREMENT, "events", "evenTs");
 
             ClusterNode node = edge.outbox().service().node();
             node.crash();
 
             assertThat(events.next(FILES_DAMAGED).message()).contains("wrong checksum");
-            central.await().until("the node has started", () -> !Handles.server(node)
-                    .managedNode()
-                    .isLoading());
+            central.await().until("the loss is counted", () -> edge.outbox().lost() > 0);
+            central.node(0).execute("CONFIG", "SET", "maxmemory", "0");
             deliver(edge, 2, 4);
-            assertThat(edge.outbox().lost()).isZero();
+            assertThat(edge.outbox().lost()).isEqualTo(3);
         }
         assertThat(received(central.initialMaster())).containsExactly(0, 1, 2, 3);
     }

@@ -229,10 +229,8 @@ class EventWithWriteTest {
         try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
             assertThatThrownBy(() -> with(edge, 0).incr("sold")).hasMessageContaining("has no outbox");
         }
-        try (EdgeRedis edge = online().config("maxmemory", "1gb").start()) {
+        try (EdgeRedis edge = online().start()) {
             assertThatThrownBy(() -> with(edge, 0).execute("FLUSHALL")).isInstanceOf(IllegalArgumentException.class);
-            edge.client().execute("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-            assertThatThrownBy(() -> with(edge, 0).incr("sold")).hasMessageContaining("could evict events");
             assertThat(edge.client().exists("sold")).isFalse();
         }
     }

@@ -98,6 +98,7 @@ public final class NodeLifecycle {
         try {
             NodeDefinition definition = managedNode.definition();
             ServerConfig config = definition.config().copy();
+            config.lostEvents(managedNode.lostEvents());
             NodePorts ports = new NodePorts(
                     host.clock(), host.timers(), host.random(), host.net(), managedNode.disk(), host.memory());
             TimelineLane lane = lane(managedNode);

@@ -66,6 +66,7 @@ public final class ServerConfig {
 
     private boolean protectsData;
     private @Nullable MachineLink machineLink;
+    private LostEvents lostEvents = new LostEvents();
     private @Nullable SimulatedDisk simulatedDisk;
     private boolean continuesAfterDamage;
     private int siteCopies;
@@ -100,6 +101,7 @@ public final class ServerConfig {
         lenient = other.lenient;
         protectsData = other.protectsData;
         machineLink = other.machineLink;
+        lostEvents = other.lostEvents;
         simulatedDisk = other.simulatedDisk;
         continuesAfterDamage = other.continuesAfterDamage;
         siteCopies = other.siteCopies;
@@ -186,6 +188,7 @@ public final class ServerConfig {
         converted.injectedBug = injectedBug;
         converted.protectsData = protectsData;
         converted.machineLink = machineLink;
+        converted.lostEvents = lostEvents;
         converted.simulatedDisk = simulatedDisk;
         converted.continuesAfterDamage = continuesAfterDamage;
         converted.siteCopies = siteCopies;
@@ -312,6 +315,14 @@ public final class ServerConfig {
 
     public @Nullable MachineLink machineLink() {
         return machineLink;
+    }
+
+    public void lostEvents(LostEvents ofNode) {
+        lostEvents = ofNode;
+    }
+
+    public LostEvents lostEvents() {
+        return lostEvents;
     }
 
     /** Injects a bug. For this project's tests only. */

@@ -14,6 +14,7 @@ import io.clusterjar.engine.store.MemoryUsage;
 import io.clusterjar.engine.store.VisibleKeys;
 import io.clusterjar.engine.util.Bytes;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys and function libraries of one node, and the observers of their changes: key listeners, keyspace
@@ -36,6 +37,7 @@ public final class Dataset {
     private final KeyUsageTracker keyUsage;
     private Persistence persistence = Persistence.NONE;
     private DataHistory history = DataHistory.NONE;
+    private @Nullable KeyGuard guard;
 
     Dataset(
             NodeEnvironment env,
@@ -104,6 +106,15 @@ public final class Dataset {
     /** Sets the listener that tracks which recorded writes this data set holds. */
     public void attachHistory(DataHistory history) {
         this.history = history;
+    }
+
+    @Nullable
+    KeyGuard guard() {
+        return guard;
+    }
+
+    public void attachGuard(KeyGuard guard) {
+        this.guard = guard;
     }
 
     /** Returns true if key changes have any listener. Otherwise the key need not be copied. */

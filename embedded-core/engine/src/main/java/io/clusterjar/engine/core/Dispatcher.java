@@ -500,7 +500,9 @@ public final class Dispatcher {
         call.begin(mayBlock);
         CallOutcome outcome;
         try {
-            outcome = request.command().run(call);
+            outcome = writes && dataset.guard() != null
+                    ? runGuarded(call, dataset.guard())
+                    : request.command().run(call);
             if (outermost
                     && unitReadOnly
                     && out.isOverflowed()
@@ -552,6 +554,15 @@ public final class Dispatcher {
             feedMonitors(request); // a retried command was already shown when it blocked
         }
         propagate(call, outermost);
+        return outcome;
+    }
+
+    private static CallOutcome runGuarded(EngineCall call, KeyGuard guard) {
+        Runnable check = guard.beforeWrite(call);
+        CallOutcome outcome = call.command().run(call);
+        if (check != null) {
+            check.run();
+        }
         return outcome;
     }
 

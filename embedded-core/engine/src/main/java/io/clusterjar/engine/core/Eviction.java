@@ -9,6 +9,7 @@ import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.LfuCounter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Eviction {
     private static final int POOL_SIZE = 16;
+    /** The random keys that are tried before a search, if all are protected. */
+    private static final int MAX_DRAWS = 16;
     /** The {@code maxmemory-eviction-tenacity} that removes the limit per run. */
     private static final int UNLIMITED_TENACITY = 100;
 
@@ -165,8 +168,38 @@ final class Eviction {
         return !isVolatilePolicy() || entry.expireAtMs() != KeyEntry.NEVER;
     }
 
+    /** Returns null if the database has no evictable key. */
     private @Nullable KeyEntry randomKey(Database database) {
-        return isVolatilePolicy() ? database.randomExpiring(random) : database.random(random);
+        for (int draw = 0; draw < MAX_DRAWS; draw++) {
+            KeyEntry entry = isVolatilePolicy() ? database.randomExpiring(random) : database.random(random);
+            if (entry == null || !isProtected(database, entry)) {
+                return entry;
+            }
+        }
+        return firstUnprotected(database);
+    }
+
+    private @Nullable KeyEntry firstUnprotected(Database database) {
+        if (isVolatilePolicy()) {
+            return IntStream.range(0, database.expiresCount())
+                    .mapToObj(database::expiring)
+                    .filter(entry -> !isProtected(database, entry))
+                    .findFirst()
+                    .orElse(null);
+        }
+        List<byte[]> found = new ArrayList<>();
+        database.forEachWhile(entry -> {
+            if (!isProtected(database, entry)) {
+                found.add(entry.key());
+            }
+            return found.isEmpty();
+        });
+        return found.isEmpty() ? null : database.find(found.get(0));
+    }
+
+    private boolean isProtected(Database database, KeyEntry entry) {
+        KeyGuard guard = dataset.guard();
+        return guard != null && guard.protects(database, entry);
     }
 
     /** Samples each database. Returns false if no key is evictable. */
@@ -174,12 +207,13 @@ final class Eviction {
         boolean any = false;
         for (Database database : dataset.databases().all()) {
             int keys = isVolatilePolicy() ? database.expiresCount() : database.size();
-            any |= keys > 0;
             for (int i = Math.min(keys, settings.evictionSamples); i > 0; i--) {
                 KeyEntry entry = randomKey(database);
-                if (entry != null) {
-                    addCandidate(database, entry);
+                if (entry == null) {
+                    break;
                 }
+                any = true;
+                addCandidate(database, entry);
             }
         }
         return any;

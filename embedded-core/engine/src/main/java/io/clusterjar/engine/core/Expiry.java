@@ -118,6 +118,10 @@ public final class Expiry {
 
     void remove(Database db, KeyEntry entry) {
         byte[] key = entry.key();
+        KeyGuard guard = dataset.guard();
+        if (guard != null) {
+            guard.beforeExpiry(db, entry);
+        }
         env.stats().expiredKeys++;
         dataset.remove(db, entry, key, env.settings().lazyExpire);
         dataset.notifications().publish(db.index(), key, KeyEvent.EXPIRED, "expired");

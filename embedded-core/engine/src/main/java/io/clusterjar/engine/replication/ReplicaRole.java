@@ -417,6 +417,9 @@ final class ReplicaRole implements MasterLink.Owner {
             replication.replicas().disconnectAll();
             replication.replState().closeBacklog(); // sub-replicas need a full resync too, even if loading fails
         }
+        if (replication.guard() != null) {
+            replication.guard().beforeSnapshotLoad();
+        }
         linkLog.loading(mode == SnapshotLoader.Mode.FLUSH_FIRST);
         replication.loader().start(rdb, mode, SnapshotLoading.rules(replication, link), new SnapshotLoader.Callback() {
             @Override
@@ -449,6 +452,9 @@ final class ReplicaRole implements MasterLink.Owner {
         if (guard != null) {
             guard.onSnapshotLoaded();
         }
+        if (replication.guard() != null) {
+            replication.guard().onSynchronised();
+        }
         dataset.notifyReceived();
         streamDb = SnapshotLoading.streamDatabase(dataset, replication, loaded);
         fullSyncs++;
@@ -478,6 +484,9 @@ final class ReplicaRole implements MasterLink.Owner {
         ReplicationGuard.Replica guard = guard();
         if (guard != null) {
             guard.onConnected();
+        }
+        if (replication.guard() != null) {
+            replication.guard().onSynchronised();
         }
     }
 

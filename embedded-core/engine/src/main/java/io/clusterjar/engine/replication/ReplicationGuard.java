@@ -21,6 +21,12 @@ public interface ReplicationGuard {
     /** Returns the queued events that this node cannot deliver, because its machine has no outbox. */
     long countStrandedEvents();
 
+    /** Called before a master's snapshot can replace the data. */
+    default void beforeSnapshotLoad() {}
+
+    /** Called when a full or partial resync has succeeded. */
+    default void onSynchronised() {}
+
     /** Loads the AOF again after a failed full resync has emptied the memory. Returns false if the node stays empty. */
     default boolean reloadData() {
         return false;

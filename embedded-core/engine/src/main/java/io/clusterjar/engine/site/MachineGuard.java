@@ -6,11 +6,14 @@ import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
 import io.clusterjar.engine.site.confirmation.Confirmations;
+import io.clusterjar.engine.site.events.EventBacklog;
 import io.clusterjar.engine.site.events.EventKeys;
+import io.clusterjar.engine.site.events.FormerMasterEvents;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.Quorum;
 import java.util.List;
@@ -26,14 +29,16 @@ public final class MachineGuard implements ReplicationGuard {
     private final Replication replication;
     private final Confirmations confirmations;
     private final EventKeys events;
+    private final FormerMasterEvents formerEvents;
 
-    public MachineGuard(Engine engine, Replication replication, AppendOnlyFile aof) {
+    public MachineGuard(Engine engine, Replication replication, AppendOnlyFile aof, Disk disk) {
         memory = engine.env().memory();
         dataset = engine.dataset();
         this.aof = aof;
         this.replication = replication;
         confirmations = new Confirmations(engine, replication, aof, new OwnDisk(), () -> true);
         events = new EventKeys(engine, replication::isLoading);
+        formerEvents = new FormerMasterEvents(engine, disk);
         if (engine.env().config().confirmsReplies()) {
             AdminGuard.guardParameters(engine, "A machine that confirms its replies", List.of(AdminTable.AOF));
         }
@@ -48,7 +53,9 @@ public final class MachineGuard implements ReplicationGuard {
             if (replication.isLoading()) {
                 throw new CommandError("LOADING Redis is loading the dataset in memory");
             }
-            return call.reply().status(events.backlog().toString());
+            EventBacklog backlog =
+                    replication.isReplica() ? new EventBacklog(formerEvents.count(), List.of()) : events.backlog();
+            return call.reply().status(backlog.toString());
         } else if (!request.startsWith(CONFIRM)) {
             return null;
         }
@@ -68,7 +75,19 @@ public final class MachineGuard implements ReplicationGuard {
     public void onRoleChanged() {
         if (replication.isReplica()) {
             confirmations.onTermEnded();
+        } else {
+            formerEvents.settle();
         }
+    }
+
+    @Override
+    public void beforeSnapshotLoad() {
+        formerEvents.beforeSnapshotLoad();
+    }
+
+    @Override
+    public void onSynchronised() {
+        formerEvents.settle();
     }
 
     @Override

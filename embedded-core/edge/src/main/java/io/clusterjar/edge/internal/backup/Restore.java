@@ -50,6 +50,8 @@ public final class Restore {
     private final Path node;
     private final Path file;
     private final boolean replace;
+    /** Set by a start that replaces data, and used if that start succeeds. */
+    private @Nullable ReplacedEvents replacedEvents;
 
     /** Prepares a restore. With {@code replace}, existing data is moved aside instead of refused. */
     public Restore(Path directory, Path file, boolean replace) {
@@ -114,6 +116,7 @@ public final class Restore {
      */
     public Machine load(Supplier<Machine> start) {
         Machine machine;
+        replacedEvents = null;
         try {
             machine = start.get();
         } catch (RuntimeException | Error e) {
@@ -121,6 +124,9 @@ public final class Restore {
                 throw failure(e.getMessage() + ". The data is unchanged", e);
             }
             throw e;
+        }
+        if (replacedEvents != null) {
+            replacedEvents.report(machine);
         }
         try {
             Replacement.delete(node);
@@ -201,6 +207,7 @@ public final class Restore {
         try {
             keys = copyAndVerify(config);
             if (aside != null) {
+                replacedEvents = ReplacedEvents.of(node, directory.resolve(aside), config);
                 Replacement.write(directory.resolve(UNVERIFIED), aside);
             }
             locked.rename(UNVERIFIED, VERIFIED);

@@ -5,6 +5,7 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.access.Handles;
+import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.JmxBeans;
 import io.clusterjar.edge.internal.monitor.Monitor;
@@ -17,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class Machine implements AutoCloseable {
     private final Object closeLock = new Object();
     private final boolean ownsDeployment;
     private final Monitor monitor;
+    private final AtomicLong lostEvents = new AtomicLong();
     private volatile boolean closed;
     private volatile @Nullable NodeSupervisor supervisor;
     private volatile @Nullable Thread shutdownHook;
@@ -59,11 +62,28 @@ public final class Machine implements AutoCloseable {
     /** Starts deriving events, health and meters from the nodes. */
     public void startMonitoring() {
         DamageReporter.start(this, monitor);
+        for (Server node : nodes) {
+            node.managedNode().lostEvents().setListener((count, cause) -> reportLostEvents(node.name(), count, cause));
+        }
         closeLater(monitor.watch(deployment(), nodes));
         if (ownsDeployment) {
             closeLater(
                     JmxBeans.register(monitor, nodes.stream().map(Server::name).toList()));
         }
+    }
+
+    /** Logs and counts a loss. The total includes the warnings that the rate limit suppresses. */
+    public void reportLostEvents(String node, long count, String cause) {
+        monitor.warn(
+                EdgeEvent.Type.OUTBOX,
+                node,
+                cause + " has deleted " + count + " undelivered events. This machine has lost "
+                        + lostEvents.addAndGet(count) + " since its start");
+    }
+
+    /** Returns the number of queued events that were deleted on this machine without a delivery. */
+    public long lostEvents() {
+        return lostEvents.get();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.clusterjar.edge.internal.monitor;
 
+import io.clusterjar.engine.site.events.FormerMasterEvents;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param hadKeys true if the replica had keys then, so that an empty replica is known to have lost them
  */
 public record SyncRecord(long timeMs, boolean hadKeys) {
-    public static final String FILE = "last-sync";
+    public static final String FILE = FormerMasterEvents.SYNC_FILE;
 
     private static final Pattern FORMAT = Pattern.compile("time-ms=(\\d{1,18}) had-keys=(true|false)\\s*");
     private static final int MAX_BYTES = 100;

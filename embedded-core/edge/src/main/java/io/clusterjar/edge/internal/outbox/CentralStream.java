@@ -124,6 +124,11 @@ final class CentralStream {
         return reply;
     }
 
+    /** Throws unless the stream's master runs a script for this user. */
+    void probe() throws IOException {
+        execute(EventQueue.words("EVAL", "return 1", "1", settings.stream()));
+    }
+
     CentralNodes nodes() {
         return nodes;
     }

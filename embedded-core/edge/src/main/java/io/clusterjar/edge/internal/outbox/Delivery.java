@@ -19,6 +19,6 @@ public interface Delivery {
     /** Returns the number of queued events. Thread-safe, and does not block. */
     long pending();
 
-    /** Returns the number of delivered events that the central server has lost. Thread-safe. */
+    /** Returns the number of events that the central server or damaged files have lost. Thread-safe. */
     long lost();
 }

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ final class EventQueue implements AutoCloseable {
     private String sender = "";
 
     private int knownLosses;
+    private final AtomicLong lostToDamage = new AtomicLong();
     /** Set after a failed request, whose effect is unknown. The next call counts the events again. */
     private boolean stale = true;
 
@@ -280,6 +282,11 @@ final class EventQueue implements AutoCloseable {
         });
     }
 
+    /** Returns the events that were in files which the node has set aside since the last call. */
+    long takeLostToDamage() {
+        return lostToDamage.getAndSet(0);
+    }
+
     /** Waits until the events that are queued now have been removed. Returns false after a timeout, a close or damage. */
     boolean awaitRemoval(Duration timeout) throws InterruptedException {
         long leftNs = TimeUnit.NANOSECONDS.convert(timeout);
@@ -336,6 +343,10 @@ final class EventQueue implements AutoCloseable {
     private void recover() {
         disconnect();
         connection = source.node().client();
+        if (!sender.isEmpty() && state("sender").isEmpty()) { // the report of the damage can come later
+            lostToDamage.addAndGet(size);
+            size = 0;
+        }
         knownLosses = source.losses();
         String lastId = count();
         if (sender.isEmpty() || state("sender").isEmpty()) {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The thread that runs a {@link Delivery}, retries after failures, and reports them. */
 final class Forwarder implements AutoCloseable {
+    private static final String STORAGE = "storage";
     private static final long MIN_BACKOFF_MS = 50;
     private static final long MAX_BACKOFF_MS = 5000;
     /** The pause after a small batch. Without it, a steady writer would pay a second fsync for each event. */
@@ -84,10 +85,11 @@ final class Forwarder implements AutoCloseable {
         if (result != Delivery.Result.NOTHING_QUEUED) {
             lastSendNs = System.nanoTime();
         }
+        String recovery = failure.isEmpty() ? "" : confirmRecovery(result);
         backoffMs = MIN_BACKOFF_MS;
         monitor.clearCondition(name);
         if (!failure.isEmpty()) {
-            monitor.info(EdgeEvent.Type.OUTBOX, null, "The outbox delivers to " + central + " again");
+            monitor.info(EdgeEvent.Type.OUTBOX, null, recovery);
             failure = "";
         }
         if (result == Delivery.Result.NOTHING_QUEUED
@@ -98,6 +100,22 @@ final class Forwarder implements AutoCloseable {
         if (result == Delivery.Result.SMALL_BATCH) {
             closed.await(LINGER_MS, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** Returns the message for the end of a failure. An empty queue does not prove that the link works. */
+    private String confirmRecovery(Delivery.Result result) throws IOException {
+        if (result != Delivery.Result.NOTHING_QUEUED) {
+            return "The outbox delivers to " + central + " again";
+        } else if (failure.equals(STORAGE)) {
+            return "The storage of the outbox works again";
+        }
+        central.probe();
+        return "The outbox reaches " + central + " again";
+    }
+
+    /** Returns true if the last step has failed. Called after {@link #close}. */
+    boolean isFailing() {
+        return !failure.isEmpty();
     }
 
     private long backOff(Throwable cause) {
@@ -119,7 +137,7 @@ final class Forwarder implements AutoCloseable {
         ReasonCode code = isLocal ? ReasonCode.DISK_FAILING : ReasonCode.OUTBOX_UNDELIVERED;
         monitor.setCondition(name, isLocal ? Impact.NOT_READY : Impact.DEGRADED, code.because(message));
         // Network errors vary during one outage, so they count as one failure.
-        String kind = isLocal ? "storage" : cause instanceof CentralStream.RejectedException ? reason : "network";
+        String kind = isLocal ? STORAGE : cause instanceof CentralStream.RejectedException ? reason : "network";
         if (!kind.equals(failure)) {
             monitor.warn(
                     EdgeEvent.Type.OUTBOX, null, message + ". It keeps " + delivery.pending() + " events and retries");

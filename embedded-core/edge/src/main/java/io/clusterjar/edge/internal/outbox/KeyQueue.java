@@ -57,6 +57,7 @@ public final class KeyQueue implements AutoCloseable {
     private final InProcessConnections connections;
     private final InProcessConnections counter;
     private volatile long size;
+    private volatile boolean isOnReplica;
 
     public KeyQueue(Server node) {
         this.node = node;
@@ -73,7 +74,16 @@ public final class KeyQueue implements AutoCloseable {
     List<String> refresh() {
         EventBacklog backlog = count();
         size = backlog == null ? size : backlog.events();
+        isOnReplica = backlog != null && size > 0 && backlog.keys().isEmpty();
         return backlog == null ? List.of() : backlog.keys();
+    }
+
+    /** Reports the events of a former master. Thread-safe. */
+    List<String> problems() {
+        return isOnReplica
+                ? List.of(node.name() + ": is a replica with " + size
+                        + " queued events, which its first resync deletes. Start it as a master to deliver them")
+                : List.of();
     }
 
     /** Returns true if the node has events now, or had some when it last answered. */

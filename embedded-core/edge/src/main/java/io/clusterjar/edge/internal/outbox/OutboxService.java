@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /** A running outbox: its queue, its forwarder, and their health and meters. Thread-safe. */
 public final class OutboxService implements AutoCloseable {
@@ -42,6 +44,10 @@ public final class OutboxService implements AutoCloseable {
     private final List<Delivery> deliveries;
     private final Forwarder forwarder;
     private final Forwarder keyForwarder;
+    private final LongSupplier lostOnNodes;
+    /** The local losses that {@link #awaitDelivery} has reported. */
+    private final AtomicLong awaitedLosses = new AtomicLong();
+
     private final CountDownLatch closed = new CountDownLatch(1);
     /** Whether the last event was refused. Guarded by {@code this}. */
     private boolean full;
@@ -50,6 +56,7 @@ public final class OutboxService implements AutoCloseable {
     private OutboxService(
             EventQueue.NodeSource source,
             List<Server> nodes,
+            LongSupplier lostOnNodes,
             OutboxSettings settings,
             NameResolver names,
             Monitor monitor,
@@ -57,6 +64,7 @@ public final class OutboxService implements AutoCloseable {
             Runnable onDelivery) {
         this.source = source;
         this.monitor = monitor;
+        this.lostOnNodes = lostOnNodes;
         queue = new EventQueue(source, settings);
         centralNodes = new CentralNodes(settings);
         keyQueues = nodes.stream().map(KeyQueue::new).toList();
@@ -78,8 +86,9 @@ public final class OutboxService implements AutoCloseable {
                 new Forwarder("clusterjar-outbox", own, first, monitor, () -> certificates.runIfDue(System.nanoTime()));
         keyForwarder = new Forwarder("clusterjar-outbox-keys", besideKeys, second, monitor, () -> {});
         monitor.addReasons(Impact.DEGRADED, ReasonCode.OUTBOX_UNDELIVERED, own::idleProblems);
+        keyQueues.forEach(keys -> monitor.addReasons(Impact.DEGRADED, ReasonCode.MISCONFIGURED, keys::problems));
         monitor.addGauge("outbox.depth", "events", "Events that wait for delivery", this::pending);
-        monitor.addGauge("outbox.lost", "events", "Delivered events that the central server lost", this::lost);
+        monitor.addGauge("outbox.lost", "events", "Events that this machine or the central server lost", this::lost);
     }
 
     /** Names the outbox's node, which has its own rate limit, so that a flapping link cannot suppress the warning. */
@@ -96,6 +105,7 @@ public final class OutboxService implements AutoCloseable {
         OutboxService service = new OutboxService(
                 storage,
                 machine.nodes(),
+                machine::lostEvents,
                 settings,
                 machine.names(),
                 machine.monitor(),
@@ -120,7 +130,7 @@ public final class OutboxService implements AutoCloseable {
         NameResolver names =
                 Handles.server(node).deployment().launcher().runtime().names();
         OutboxService service =
-                new OutboxService(() -> node, List.of(), settings, names, monitor, SHARED_POLL_MS, () -> {});
+                new OutboxService(() -> node, List.of(), () -> 0, settings, names, monitor, SHARED_POLL_MS, () -> {});
         service.queue.open();
         service.queue.restore(service.centralNodes);
         service.forwarder.start();
@@ -182,7 +192,7 @@ public final class OutboxService implements AutoCloseable {
     }
 
     public long lost() {
-        return deliveries.stream().mapToLong(Delivery::lost).sum();
+        return deliveries.stream().mapToLong(Delivery::lost).sum() + lostOnNodes.getAsLong();
     }
 
     public boolean awaitDelivery(Duration timeout) throws InterruptedException {
@@ -192,6 +202,7 @@ public final class OutboxService implements AutoCloseable {
     /** Also waits for the events beside the keys. {@code sessions} reaches the masters of other machines. */
     public boolean awaitDelivery(Duration timeout, SessionPool sessions) throws InterruptedException {
         long startNs = System.nanoTime();
+        long awaitedBefore = awaitedLosses.get();
         if (!awaitDelivery(timeout)) {
             return false;
         }
@@ -202,7 +213,9 @@ public final class OutboxService implements AutoCloseable {
                 return false;
             }
         }
-        return true;
+        long losses = lostOnNodes.getAsLong();
+        awaitedLosses.accumulateAndGet(losses, Math::max);
+        return losses == awaitedBefore;
     }
 
     /** Asks the other machines only if this one has sent them events. Without an answer, it assumes that there are some. */
@@ -232,7 +245,24 @@ public final class OutboxService implements AutoCloseable {
         closed.countDown();
         forwarder.close();
         keyForwarder.close();
-        keyQueues.forEach(KeyQueue::close);
-        queue.close();
+        try {
+            logLeftEvents();
+        } finally {
+            keyQueues.forEach(KeyQueue::close);
+            queue.close();
+        }
+    }
+
+    /** A busy machine always leaves a few events, so only a failing delivery causes a warning. */
+    private void logLeftEvents() {
+        keyQueues.forEach(KeyQueue::refresh);
+        long left = pending();
+        String message = "The outbox closes with " + left
+                + " undelivered events. Keep this machine's directory: its next start with the outbox delivers them";
+        if (left > 0 && (forwarder.isFailing() || keyForwarder.isFailing())) {
+            warnOfAnomaly(message);
+        } else if (left > 0) {
+            monitor.info(EdgeEvent.Type.OUTBOX, "outbox", message);
+        }
     }
 }

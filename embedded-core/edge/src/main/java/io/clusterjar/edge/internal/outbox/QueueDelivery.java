@@ -44,6 +44,11 @@ final class QueueDelivery implements Delivery {
     @Override
     public Result deliverBatch() throws IOException {
         Optional<Batch> batch = queue.nextBatch();
+        long damaged = queue.takeLostToDamage();
+        if (damaged > 0) {
+            lost.addAndGet(damaged);
+            warnings.accept("The damaged files of the outbox held " + damaged + " undelivered events");
+        }
         if (batch.isEmpty()) {
             explore();
             queue.store(central.nodes());

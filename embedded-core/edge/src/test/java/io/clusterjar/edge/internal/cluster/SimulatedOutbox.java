@@ -33,9 +33,15 @@ final class SimulatedOutbox implements AutoCloseable {
     private int requestsInFlight;
 
     boolean stalls = true;
+    /** The events that the nodes have reported as lost. */
+    long reportedLost;
 
     SimulatedOutbox(SimulatedSite site) {
         this.site = site;
+        site.cluster.nodes().forEach(node -> Handles.server(node)
+                .managedNode()
+                .lostEvents()
+                .setListener((count, cause) -> reportedLost += count));
     }
 
     void startForwarder(int machine) {

@@ -141,6 +141,9 @@ final class SiteRun {
         workload.run(15_000); // longer than a write can take
         await(outbox::findBacklog);
         workload.checkEvents(outbox.delivered());
+        if (outbox.reportedLost > 0) {
+            throw new Violation(Violation.Property.SAFE, outbox.reportedLost + " events were reported as lost");
+        }
     }
 
     private void runEpisodes() throws InterruptedException {

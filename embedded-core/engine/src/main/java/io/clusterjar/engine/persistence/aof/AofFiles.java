@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.persistence.rdb.RdbHeader;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.Bytes;
@@ -91,6 +92,18 @@ final class AofFiles {
     private void save(AofManifest next) {
         disk.replace(manifestName(), config.protectsData() ? next.textWithChecksum() : next.text());
         manifest = next;
+    }
+
+    /** Returns true if a file begins with an RDB, whatever its name is. */
+    boolean isRdb(AofManifest.Part file) {
+        byte[] magic = new byte[RdbHeader.LENGTH_BYTES];
+        int read = 0;
+        try (ByteSource source = open(file)) {
+            for (int count; read < magic.length && (count = source.read(magic, read, magic.length - read)) > 0; ) {
+                read += count;
+            }
+        }
+        return RdbHeader.parse(magic) != null;
     }
 
     /** Returns the length of a file, or -1 if it does not exist. */

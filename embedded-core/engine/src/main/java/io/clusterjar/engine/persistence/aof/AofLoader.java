@@ -8,7 +8,6 @@ import io.clusterjar.engine.core.InProcessCalls;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.persistence.rdb.RdbChecksum;
-import io.clusterjar.engine.persistence.rdb.RdbHeader;
 import io.clusterjar.engine.persistence.rdb.RdbInfo;
 import io.clusterjar.engine.persistence.snapshot.LoadingLog;
 import io.clusterjar.engine.port.disk.ByteSource;
@@ -224,7 +223,7 @@ final class AofLoader implements DatasetLoader {
     private AofFileLoader openPart(AofManifest.Part first) {
         long offset = startOffset;
         startOffset = 0;
-        boolean rdb = offset == 0 && isRdb(first);
+        boolean rdb = offset == 0 && files.isRdb(first);
         if (!rdb && first.isRdb() && env.config().protectsData()) { // Redis takes an empty file for an empty AOF
             throw new CorruptAofException("The base file " + files.path(first) + " is not an RDB file");
         }
@@ -233,17 +232,6 @@ final class AofLoader implements DatasetLoader {
             partLog.log("Reading RDB base file on AOF loading...");
         }
         return new AofFileLoader(files.path(first), files.open(first), offset, rdb, env, memory, dataset, partLog);
-    }
-
-    private boolean isRdb(AofManifest.Part file) {
-        byte[] magic = new byte[RdbHeader.LENGTH_BYTES];
-        int read = 0;
-        try (ByteSource source = files.open(file)) {
-            for (int count; read < magic.length && (count = source.read(magic, read, magic.length - read)) > 0; ) {
-                read += count;
-            }
-        }
-        return RdbHeader.parse(magic) != null;
     }
 
     private void truncate(AofManifest.Part file, long validBytes, boolean last) {

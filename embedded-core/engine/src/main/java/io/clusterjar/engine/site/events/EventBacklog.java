@@ -7,7 +7,7 @@ import java.util.List;
  * The reply to {@link SiteRequest#EVENTS}.
  *
  * @param events the number of events on a master
- * @param keys some of the lists that hold them
+ * @param keys some of the lists that hold them, or none on a former master that cannot deliver them
  */
 public record EventBacklog(long events, List<String> keys) {
     /** Parses the result of {@link #toString}, or throws an {@link IllegalArgumentException}. */

@@ -2,7 +2,6 @@ package io.clusterjar.engine.site.events;
 
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyFinder;
-import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Command;
@@ -39,8 +38,12 @@ import org.jspecify.annotations.Nullable;
 public final class EventKeys implements FollowUp.Source {
     public static final String COMMAND = "CLUSTERJAR.EVENT";
     public static final String PREFIX = "clusterjar:outbox:";
+    /** The list of slot 0, which is the only one of a machine without peers. */
+    public static final String FIRST_KEY = PREFIX + "{3560}";
     /** The code of the error at a limit. */
     public static final String FULL = "OUTBOXFULL";
+
+    static final int MAX_KEY_BYTES = 32;
 
     /** The most keys in one {@link EventBacklog}. */
     private static final int MAX_LISTED_KEYS = 500;
@@ -77,6 +80,7 @@ public final class EventKeys implements FollowUp.Source {
         this.generation = generation;
         config = engine.env().config();
         engine.dispatcher().setFollowUps(this);
+        engine.dataset().attachGuard(new DeletionGuard(engine, this));
     }
 
     @Override
@@ -121,9 +125,6 @@ public final class EventKeys implements FollowUp.Source {
         KeyEntry existing = database().find(keyOf(slot));
         if (existing != null && !(existing.value() instanceof ListValue)) {
             throw new CommandError("ERR The key " + Bytes.text(keyOf(slot)) + " is reserved for events. Delete it");
-        } else if (config.number(ConfigKey.MAXMEMORY) > 0
-                && config.text(ConfigKey.MAXMEMORY_POLICY).startsWith("allkeys")) {
-            throw new CommandError("ERR This maxmemory-policy could evict events. Use noeviction or a volatile policy");
         } else if (!engine.env().memory().canStore(4L * entryBytes)) {
             throw CommandError.outOfMemory();
         }
@@ -156,10 +157,7 @@ public final class EventKeys implements FollowUp.Source {
         if (events == 0) {
             return null;
         } else if (!engine.env().memory().canAllocate(bytes + bytes / 2)) { // a flush is the remedy for a full heap
-            engine.env()
-                    .log()
-                    .warning("A flush has deleted " + events
-                            + " undelivered events, because the heap has no room to copy them");
+            config.lostEvents().add(events, "A flush with too little free heap");
             return null;
         }
         Map<Integer, ListValue> lists = new TreeMap<>();
@@ -250,7 +248,7 @@ public final class EventKeys implements FollowUp.Source {
         return engine.dataset().database(0);
     }
 
-    private byte[] keyOf(int slot) {
+    byte[] keyOf(int slot) {
         if (tags == null) {
             tags = new int[Slots.COUNT];
         }
