@@ -104,15 +104,33 @@ class EdgeCommandTest {
                     .contains("Cannot add the machine " + second);
             // Moving slots takes many seconds, so these commands name machines that need no move.
             assertThat(change("add-machine", first, first, "secret").succeeds()).startsWith("Added " + first);
-            try (Invocation b =
-                    edge("b", login, "--port=" + (port + 1), "--replicas=0", "--peers=" + first + "," + second)) {
+            try (Invocation b = edge(
+                    "b",
+                    login,
+                    "--port=" + (port + 1),
+                    "--replicas=0",
+                    "--peers=" + first + "," + second,
+                    "--outbox=" + LOOPBACK + ":1",
+                    "--outbox-stream=sales")) {
                 b.awaitOutput("the cluster is up");
                 assertThat(old.clusterNodes()).contains(second);
 
                 assertThat(change("remove-machine", second, first, "secret").succeeds())
-                        .startsWith("Removed " + second);
+                        .startsWith("Removed " + second + ". Stop it");
                 assertThat(old.clusterNodes()).doesNotContain(second);
+
+                change("add-event", "item=tea", second, "secret").succeeds();
+                assertThat(change("remove-machine", second, first, "secret").succeeds())
+                        .contains("Removed " + second, "1 undelivered event.", "Keep it running")
+                        .doesNotContain("Stop it");
+                assertThat(change("remove-machine", second, first, "secret", "--json")
+                                .succeeds())
+                        .startsWith("{\"machine\":\"" + second + "\",\"outboxEvents\":1,\"warning\":\"Its outbox");
             }
+            // The machine is down, and the rest of the site has no outbox.
+            assertThat(change("remove-machine", second, first, "secret", "--json")
+                            .succeeds())
+                    .contains("\"outboxEvents\":0,\"warning\":null}");
         }
     }
 
@@ -139,14 +157,12 @@ class EdgeCommandTest {
         }
     }
 
-    private Invocation change(String command, String peer, String member, String password) {
+    private Invocation change(String command, String peer, String member, String password, String... flags) {
+        List<String> arguments = new ArrayList<>(List.of("edge", command, peer, "--member", member));
+        arguments.addAll(List.of(flags));
         return Invocation.start(
                 Map.of("CLUSTERJAR_HOME", home.toString(), "CLUSTERJAR_EDGE_MEMBER_PASSWORD", password),
-                "edge",
-                command,
-                peer,
-                "--member",
-                member);
+                arguments.toArray(String[]::new));
     }
 
     @ParameterizedTest

@@ -1,6 +1,8 @@
 package io.clusterjar.edge;
 
 import io.clusterjar.edge.internal.cluster.ClusterMember;
+import io.clusterjar.edge.internal.monitor.OutboxCount;
+import java.lang.System.Logger.Level;
 import java.util.Objects;
 
 /**
@@ -17,7 +19,7 @@ public final class EdgeCluster {
      * @param member a running machine of the cluster, with a login that all machines accept
      */
     public static void addMachine(Upstream member, String peer) {
-        ClusterMember.resize(Objects.requireNonNull(member, "member").settings(), peer, true);
+        ClusterMember.add(Objects.requireNonNull(member, "member").settings(), peer);
     }
 
     /**
@@ -26,7 +28,12 @@ public final class EdgeCluster {
      * @param member a running machine of the cluster, with a login that all machines accept
      */
     public static void removeMachine(Upstream member, String peer) {
-        ClusterMember.resize(Objects.requireNonNull(member, "member").settings(), peer, false);
+        long events =
+                ClusterMember.remove(Objects.requireNonNull(member, "member").settings(), peer);
+        String warning = OutboxCount.removalWarning(events);
+        if (!warning.isEmpty()) {
+            System.getLogger("io.clusterjar.edge").log(Level.WARNING, "Removed the machine " + peer + ". " + warning);
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.clusterjar.edge.internal.cluster.TransferCalls;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
+import io.clusterjar.edge.internal.outbox.UnusedQueue;
 import io.clusterjar.edge.internal.transfer.LiveBackup;
 import io.clusterjar.internal.data.NodeBackup;
 import java.nio.file.Path;
@@ -52,6 +53,11 @@ public final class EdgeRedis implements AutoCloseable {
                             .checkLinkage("the client", error)));
             client = new EdgeClient(sessions);
             outbox = outboxSettings == null ? null : new Outbox(OutboxService.start(machine, outboxSettings), sessions);
+            if (outbox == null) {
+                UnusedQueue.report(machine);
+            } else {
+                machine.monitor().outboxCount().setSource(outbox.service()::pending);
+            }
         } catch (RuntimeException | Error e) {
             machine.closeAfter(e);
             throw e;
@@ -170,7 +176,7 @@ public final class EdgeRedis implements AutoCloseable {
      * @throws IllegalStateException if this machine has no peers
      */
     public void addMachine(String peer) {
-        member("addMachine").resize(peer, true);
+        member("addMachine").add(peer);
     }
 
     /**
@@ -178,12 +184,16 @@ public final class EdgeRedis implements AutoCloseable {
      * one, or one that is down and whose masters have failed over. Afterwards, stop it and take it off the peers. The
      * conditions of {@link #addMachine} apply.
      *
+     * <p>The events of {@link Outbox#add} stay on that machine, and the call waits up to 10 seconds for their delivery.
+     * If some are left or they cannot be counted, it logs a warning and returns. Then keep that machine running until
+     * its {@link Outbox#pending} is 0.
+     *
      * <p>If a slot is too large to move, the call empties another shard, or fails before anything changes and names the
      * heap that it needs. If several large slots fit only one by one, the removal pauses, and {@link #health()} names
      * that heap.
      */
     public void removeMachine(String peer) {
-        member("removeMachine").resize(peer, false);
+        member("removeMachine").remove(peer);
     }
 
     /**

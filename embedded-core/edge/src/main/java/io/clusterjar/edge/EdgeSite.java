@@ -9,6 +9,7 @@ import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.engine.port.net.Address;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
@@ -77,7 +78,18 @@ public final class EdgeSite implements AutoCloseable {
     private EdgeRedis startMachine(int index) {
         Machine machine = new Machine(options.siteSettings(index), deployment, nodes(index));
         machine.closeLater(() -> nodes(index).forEach(ClusterNode::stop));
-        return new EdgeRedis(machine, options.outboxSettings()).join(cluster, true);
+        EdgeRedis started = new EdgeRedis(machine, options.outboxSettings()).join(cluster, true);
+        started.member("start").useOutboxCounts(this::outboxCount);
+        return started;
+    }
+
+    private OptionalLong outboxCount(Address peer) {
+        return IntStream.range(0, machines.size())
+                .filter(index -> cluster.peers().get(index).port() == peer.port()
+                        && nodes(index).get(0).isRunning())
+                .mapToLong(index ->
+                        machine(index).machine().monitor().outboxCount().get())
+                .findFirst();
     }
 
     /** Returns a machine as the application sees it. Closing it hands its masters over and stops its nodes. */

@@ -4,7 +4,6 @@ import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineEndpoint;
 import io.clusterjar.edge.internal.monitor.HttpPort;
-import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.engine.port.net.Address;
 import java.util.List;
 import java.util.function.Supplier;
@@ -55,15 +54,12 @@ final class OperatorOptions {
     }
 
     private static void serveRequests(EdgeRedis edge, @Nullable ClusterSettings cluster) {
-        MachineEndpoint.Events events = null;
-        if (edge.machine().settings().outboxLimits() != null) {
-            OutboxService outbox = edge.outbox().service();
-            events = new MachineEndpoint.Events(outbox::add, outbox::pending);
-        }
         MachineEndpoint.start(
                 edge.machine(),
                 cluster == null ? List.of() : cluster.peers(),
                 cluster == null ? 1 : cluster.machines(),
-                events);
+                edge.machine().settings().outboxLimits() == null
+                        ? null
+                        : edge.outbox().service()::add);
     }
 }

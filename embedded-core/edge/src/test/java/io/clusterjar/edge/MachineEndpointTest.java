@@ -33,13 +33,10 @@ class MachineEndpointTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         edge = EdgeRedis.builder(directory).start();
-        MachineEndpoint.Events outbox = new MachineEndpoint.Events(
-                fields -> {
-                    begun.add(new String(fields.get(1), UTF_8));
-                    fsync.join();
-                },
-                () -> 0);
-        MachineEndpoint.start(edge.machine(), List.of(), 1, outbox);
+        MachineEndpoint.start(edge.machine(), List.of(), 1, fields -> {
+            begun.add(new String(fields.get(1), UTF_8));
+            fsync.join();
+        });
     }
 
     @AfterEach

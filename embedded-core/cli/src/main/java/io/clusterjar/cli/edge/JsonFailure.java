@@ -5,17 +5,20 @@ import io.clusterjar.cli.support.Context;
 import java.nio.file.Path;
 import java.util.function.IntSupplier;
 
-/** Prints the failure of a backup or a restore as JSON. The exit code and the text on stderr stay the same. */
+/** Prints the failure of a command as JSON. The exit code and the text on stderr stay the same. */
 final class JsonFailure {
     private JsonFailure() {}
 
     static int reporting(Context context, Path file, IntSupplier command) {
+        return reporting(context, "file", file.toAbsolutePath().toString(), command);
+    }
+
+    static int reporting(Context context, String field, String subject, IntSupplier command) {
         try {
             return command.getAsInt();
         } catch (RuntimeException | Error e) {
             String message = e instanceof Error || e.getMessage() == null ? e.toString() : e.getMessage();
-            String path = file.toAbsolutePath().toString();
-            context.out().println(Json.write(Json.object().put("file", path).put("error", message)));
+            context.out().println(Json.write(Json.object().put(field, subject).put("error", message)));
             throw e;
         }
     }

@@ -1,6 +1,7 @@
 package io.clusterjar.cli.edge;
 
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.Text;
@@ -8,10 +9,10 @@ import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.edge.EdgeCluster;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeOptions;
+import io.clusterjar.edge.internal.remote.Removal;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -22,36 +23,38 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** The subcommands of {@code edge} that change a running cluster. */
 @Command(sortOptions = false, abbreviateSynopsis = true)
 final class MachineCommand implements Callable<Integer> {
+    /** Changes the cluster, and returns the line to print. */
+    private interface Change {
+        String apply(Upstream member, String peer, boolean json);
+    }
+
     private final Context context;
-    private final BiConsumer<Upstream, String> change;
-    private final String result;
+    private final Change change;
     private final CommandSpec spec;
 
-    private MachineCommand(Context context, BiConsumer<Upstream, String> change, String result) {
+    private MachineCommand(Context context, Change change) {
         this.context = context;
         this.change = change;
-        this.result = result;
         spec = CommandSpec.forAnnotatedObject(this);
         EdgeFlags.addTo(spec, EdgeOptions.MEMBER);
     }
 
     static void addTo(CommandSpec edge, Context context) {
-        new MachineCommand(context, EdgeCluster::addMachine, "Added %s. Add it to --peers on the other machines.")
+        new MachineCommand(context, (member, peer, json) -> add(member, peer))
                 .registerWithMachine(
                         edge,
                         "add-machine",
                         "Give a new machine its share of the slots and replicas.",
                         "Start it first, with --peers that list it and the existing machines.");
-        new MachineCommand(context, EdgeCluster::removeMachine, "Removed %s. Stop it, and remove it from --peers.")
+        new MachineCommand(context, MachineCommand::remove)
+                .withJson()
                 .registerWithMachine(
                         edge,
                         "remove-machine",
                         "Move the slots and replicas of a machine to the others.",
-                        "The machine can be down, if its masters have failed over.");
-        new MachineCommand(
-                        context,
-                        (member, none) -> EdgeCluster.acceptDataLoss(member),
-                        "Every slot is served. Empty the directories of the missing machines before they start again.")
+                        "The machine can be down, if its masters have failed over. The command waits up to 10s for"
+                                + " its outbox, and names the events that are left.");
+        new MachineCommand(context, (member, peer, json) -> acceptDataLoss(member))
                 .register(
                         edge,
                         "accept-data-loss",
@@ -61,6 +64,38 @@ final class MachineCommand implements Callable<Integer> {
                                 + " return.");
         BackupCommand.addTo(edge, context);
         RestoreCommand.addTo(edge, context);
+    }
+
+    private static String add(Upstream member, String peer) {
+        EdgeCluster.addMachine(member, peer);
+        return "Added " + peer + ". Add it to --peers on the other machines.";
+    }
+
+    private static String remove(Upstream member, String peer, boolean json) {
+        Removal removal = Removal.run(member, peer);
+        if (json) {
+            return Json.write(Json.object()
+                    .put("machine", peer)
+                    .put("outboxEvents", removal.outboxEvents())
+                    .put("warning", removal.warning()));
+        }
+        return removal.warning() == null
+                ? "Removed " + peer + ". Stop it, and remove it from --peers."
+                : "Removed " + peer + ". " + removal.warning() + ". Remove it from --peers on the other machines.";
+    }
+
+    private static String acceptDataLoss(Upstream member) {
+        EdgeCluster.acceptDataLoss(member);
+        return "Every slot is served. Empty the directories of the missing machines before they start again.";
+    }
+
+    private MachineCommand withJson() {
+        spec.addOption(OptionSpec.builder("--json")
+                .type(boolean.class)
+                .initialValue(false)
+                .description("Print one line of JSON.")
+                .build());
+        return this;
     }
 
     private void registerWithMachine(CommandSpec edge, String name, String summary, String condition) {
@@ -90,11 +125,15 @@ final class MachineCommand implements Callable<Integer> {
         String peer = spec.positionalParameters().isEmpty()
                 ? ""
                 : spec.positionalParameters().get(0).getValue();
-        String message = withMember(spec, context, member -> {
-            change.accept(member, peer);
-            return result.replace("%s", peer);
-        });
-        context.out().println(Text.line(message));
+        OptionSpec json = spec.findOption("--json");
+        return json != null && json.<Boolean>getValue()
+                ? JsonFailure.reporting(context, "machine", peer, () -> run(peer, true))
+                : run(peer, false);
+    }
+
+    private int run(String peer, boolean json) {
+        String line = withMember(spec, context, member -> change.apply(member, peer, json));
+        context.out().println(json ? line : Text.line(line));
         return ExitCode.OK;
     }
 

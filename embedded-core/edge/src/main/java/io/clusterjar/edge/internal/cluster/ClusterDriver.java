@@ -68,6 +68,12 @@ final class ClusterDriver {
 
         /** Called in each round with the results of {@link Redundancy}. */
         default void onRedundancy(boolean synced, StopAdvice advice) {}
+
+        /** Called in each round of a machine that was removed. */
+        default void onRemoved(String text) {
+            onState(ReasonCode.WRONG_DIRECTORY.because(text));
+            onRedundancy(false, StopAdvice.SAFE);
+        }
     }
 
     private final ClusterSettings settings;
@@ -122,8 +128,7 @@ final class ClusterDriver {
         }
         settled = null;
         if (!mark(Peer.State.ACTIVE)) {
-            listener.onState(ReasonCode.WRONG_DIRECTORY.because("this machine was removed from the cluster"));
-            listener.onRedundancy(false, StopAdvice.SAFE);
+            listener.onRemoved("this machine was removed from the cluster");
             return IDLE_PERIOD_MS;
         }
         Reason refusal = twins.admit();

@@ -8,6 +8,7 @@ import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import io.clusterjar.edge.internal.monitor.EdgeThread;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.edge.internal.monitor.OutboxCount;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
 import io.clusterjar.edge.internal.monitor.StopAdvice;
 import io.clusterjar.edge.internal.transfer.NodeCalls;
@@ -21,8 +22,10 @@ import io.clusterjar.runtime.SystemNameService;
 import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,6 +44,7 @@ public final class ClusterMember implements AutoCloseable {
     private final EdgeThread thread;
     private final CountDownLatch stop = new CountDownLatch(1);
     private volatile boolean handsOver = true;
+    private volatile BiFunction<NodeAccess, Address, OptionalLong> outboxCounts = LeftEvents::ask;
 
     /**
      * Creates a member.
@@ -127,12 +131,31 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    /** Adds or removes a machine, on the calling thread. */
-    public void resize(String peer, boolean add) {
+    /** Adds a machine, on the calling thread. */
+    public void add(String peer) {
         try (NodeAccess own = accesses.get()) {
-            new Resizer(settings, own).run(ClusterSettings.parse(peer), add);
+            new Resizer(settings, own).run(ClusterSettings.parse(peer), true);
         }
-        monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, (add ? "added" : "removed") + " the machine " + peer);
+        monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, "added the machine " + peer);
+    }
+
+    /** Removes a machine and waits briefly for its outbox, on the calling thread. */
+    public void remove(String peer) {
+        try (NodeAccess own = accesses.get()) {
+            Resizer.Result removal = new Resizer(settings, own).run(ClusterSettings.parse(peer), false);
+            String removed = "removed the machine " + peer;
+            monitor.info(EdgeEvent.Type.CLUSTER_CHANGED, null, removed);
+            long events = LeftEvents.await(own, removal, address -> outboxCounts.apply(own, address));
+            String warning = OutboxCount.removalWarning(events);
+            if (!warning.isEmpty()) { // the outbox's node has its own rate limit
+                monitor.warn(EdgeEvent.Type.OUTBOX, "outbox", removed + ". " + warning);
+            }
+        }
+    }
+
+    /** Provides each machine's {@link OutboxCount} in a shared deployment, whose nodes do not report it. */
+    public void useOutboxCounts(Function<Address, OptionalLong> counts) {
+        outboxCounts = (unused, address) -> counts.apply(address);
     }
 
     /** Makes the reachable machines serve every slot, on the calling thread. */
@@ -152,22 +175,30 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    /** Adds or removes a machine from outside the cluster, through the first node of any machine. */
-    public static void resize(UpstreamSettings member, String peer, boolean add) {
+    /** Adds a machine from outside the cluster, through the first node of any machine. */
+    public static void add(UpstreamSettings member, String peer) {
         Address machine = ClusterSettings.parse(peer);
-        fromOutside(member, (settings, access) -> new Resizer(settings, access).run(machine, add));
+        fromOutside(member, (settings, access) -> new Resizer(settings, access).run(machine, true));
+    }
+
+    /** Removes a machine from outside, waits briefly for its outbox, and returns its {@link OutboxCount}. */
+    public static long remove(UpstreamSettings member, String peer) {
+        Address machine = ClusterSettings.parse(peer);
+        return fromOutside(member, (settings, access) -> {
+            Resizer.Result removal = new Resizer(settings, access).run(machine, false);
+            return LeftEvents.await(access, removal, address -> LeftEvents.ask(access, address));
+        });
     }
 
     /** Accepts the loss from outside the cluster, through the first node of any machine. */
     public static void acceptDataLoss(UpstreamSettings member) {
-        fromOutside(member, LossAcceptance::run);
+        fromOutside(member, (settings, access) -> {
+            LossAcceptance.run(settings, access);
+            return true;
+        });
     }
 
-    private interface Operation {
-        void run(ClusterSettings settings, NodeAccess access);
-    }
-
-    private static void fromOutside(UpstreamSettings member, Operation operation) {
+    private static <T> T fromOutside(UpstreamSettings member, BiFunction<ClusterSettings, NodeAccess, T> operation) {
         Address seed = new Address(member.host(), member.port());
         SocketConnection.Options options =
                 member.options((int) NodeAccess.REPLY_TIMEOUT.toMillis(), SocketAccess.MAX_REPLY_BYTES);
@@ -178,7 +209,7 @@ public final class ClusterMember implements AutoCloseable {
             if (marker == null) {
                 throw new IOException("it is not a machine of an edge cluster");
             }
-            operation.run(marker.settingsFrom(seed), access);
+            return operation.apply(marker.settingsFrom(seed), access);
         } catch (IOException e) {
             throw new ClusterjarException("Cannot reach the cluster at " + member + ": " + e.getMessage(), e);
         }

@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.cluster;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
+import io.clusterjar.edge.internal.monitor.OutboxCount;
 import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
 import io.clusterjar.edge.internal.monitor.StopAdvice;
@@ -32,6 +33,18 @@ final class ClusterReporter implements ClusterDriver.Listener {
             monitor.setSynced(true);
         }
         monitor.setStopAdvice(advice);
+    }
+
+    /** The remedy of {@code WRONG_DIRECTORY} would delete undelivered events. */
+    @Override
+    public void onRemoved(String text) {
+        String warning = OutboxCount.removalWarning(monitor.outboxCount().get());
+        if (warning.isEmpty()) {
+            ClusterDriver.Listener.super.onRemoved(text);
+        } else {
+            onState(ReasonCode.OUTBOX_UNDELIVERED.because(text + ". " + warning));
+            onRedundancy(false, StopAdvice.unsafe(text + ". " + warning));
+        }
     }
 
     /** Ignores a change of the cause, because network errors vary during one outage. */

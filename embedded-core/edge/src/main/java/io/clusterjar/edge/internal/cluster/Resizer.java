@@ -35,6 +35,9 @@ final class Resizer {
     /** A machine that has just started needs a moment to name its nodes. */
     private static final int START_POLLS = 25;
 
+    /** The resolved address of the added or removed machine, and the machines of the site afterwards. */
+    record Result(Address machine, List<Peer> site) {}
+
     /** Returns what a wait is still waiting for, or null. */
     private interface Obstacle {
         @Nullable
@@ -58,7 +61,7 @@ final class Resizer {
      *
      * @throws ClusterjarException if that is not possible or did not finish
      */
-    void run(Address peer, boolean add) {
+    Result run(Address peer, boolean add) {
         String failure = "Cannot " + (add ? "add" : "remove") + " the machine " + peer.toBracketedString() + ": ";
         try {
             List<String> ips = access.resolve(List.of(peer.host()), NameResolver.TIMEOUT_MS)
@@ -71,10 +74,11 @@ final class Resizer {
             if (goal != null) {
                 await(seen -> pursue(seen, goal));
             }
-            await(seen -> {
+            Observation last = await(seen -> {
                 Plan plan = Planner.plan(seen, settings.replicas());
                 return plan.awaits() == Plan.Awaits.NEW_MACHINE ? null : plan.pending();
             });
+            return new Result(machine, last.machines());
         } catch (IOException e) {
             throw new ClusterjarException(failure + e.getMessage() + outlook(), e);
         } catch (InterruptedException e) {

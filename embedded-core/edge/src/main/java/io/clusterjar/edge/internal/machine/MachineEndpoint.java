@@ -14,7 +14,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,27 +24,20 @@ public final class MachineEndpoint implements MachineLink.Handler, AutoCloseable
     /** The limit of events that wait for their turn. Each has a blocked client. */
     static final int MAX_WAITING_EVENTS = 64;
 
-    /**
-     * The operations of an outbox.
-     *
-     * @param add returns once the event is fsynced
-     * @param pending never blocks
-     */
-    public record Events(Consumer<List<byte[]>> add, LongSupplier pending) {}
-
     private record Addition(List<byte[]> fields, CompletableFuture<Boolean> result) {}
 
     private final Machine machine;
     private final List<Address> peers;
     private final int machines;
-    private final @Nullable Events outbox;
+    private final @Nullable Consumer<List<byte[]>> outbox;
     private final EdgeThread thread;
 
     // Guarded by this.
     private final Queue<Addition> waiting = new ArrayDeque<>();
     private boolean closed;
 
-    private MachineEndpoint(Machine machine, List<Address> peers, int machines, @Nullable Events outbox) {
+    private MachineEndpoint(
+            Machine machine, List<Address> peers, int machines, @Nullable Consumer<List<byte[]>> outbox) {
         this.machine = machine;
         this.peers = peers;
         this.machines = machines;
@@ -58,8 +50,10 @@ public final class MachineEndpoint implements MachineLink.Handler, AutoCloseable
      *
      * @param peers none outside a site
      * @param machines more than the number of peers if one name resolves to all machines
+     * @param outbox adds an event, and returns once it is fsynced
      */
-    public static void start(Machine machine, List<Address> peers, int machines, @Nullable Events outbox) {
+    public static void start(
+            Machine machine, List<Address> peers, int machines, @Nullable Consumer<List<byte[]>> outbox) {
         MachineLink link =
                 machine.nodes().get(0).managedNode().definition().config().machineLink();
         Objects.requireNonNull(link).attach(machine.closeLater(new MachineEndpoint(machine, peers, machines, outbox)));
@@ -74,9 +68,7 @@ public final class MachineEndpoint implements MachineLink.Handler, AutoCloseable
                         health.isReady(),
                         health.reasons(),
                         health.reasonCodes(),
-                        outbox == null
-                                ? MachineStatus.UNKNOWN
-                                : outbox.pending().getAsLong(),
+                        machine.monitor().outboxCount().get(),
                         resolvedPeers(),
                         machine.monitor().nodes())
                 .encode();
@@ -121,7 +113,7 @@ public final class MachineEndpoint implements MachineLink.Handler, AutoCloseable
         for (Addition next = take(); next != null; next = take()) {
             try {
                 if (!next.result().isCancelled()) {
-                    Objects.requireNonNull(outbox).add().accept(next.fields());
+                    Objects.requireNonNull(outbox).accept(next.fields());
                     next.result().complete(true);
                 }
             } catch (RuntimeException e) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * values of a node. A reader ignores the names that it does not know.
  *
  * @param reasonCodes one for each reason. A later release can send codes that {@link ReasonCode} lacks.
- * @param outboxEvents the events that wait for delivery
+ * @param outboxEvents the events that wait for delivery, as {@link OutboxCount#get} returns them
  * @param peers the first address of each machine in the options, resolved as far as possible; none outside a site
  */
 public record MachineStatus(

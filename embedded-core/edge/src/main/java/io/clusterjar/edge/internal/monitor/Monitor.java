@@ -52,6 +52,7 @@ public final class Monitor implements AutoCloseable {
 
     private final String machine;
     private final Liveness liveness = new Liveness();
+    private final OutboxCount outboxCount = new OutboxCount();
     private final List<EventQueue> queues = new ArrayList<>();
     /** Guarded by itself. */
     private final EventLimiter limiter = new EventLimiter(event -> queues.forEach(queue -> queue.add(event)));
@@ -209,6 +210,10 @@ public final class Monitor implements AutoCloseable {
     public List<MachineStatus.Node> nodes() {
         NodeWatcher nodes = watcher;
         return nodes == null ? List.of() : nodes.statuses();
+    }
+
+    public OutboxCount outboxCount() {
+        return outboxCount;
     }
 
     // ---- rolling restarts

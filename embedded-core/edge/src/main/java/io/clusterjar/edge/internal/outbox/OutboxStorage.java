@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * long as the damaged files exist. Thread-safe.
  */
 final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
+    static final String NODE = "node-1";
+
     private static final String DIRECTORY = "outbox";
     private static final String DAMAGED = "outbox-damaged";
     private static final String SET_ASIDE = "damaged-";
@@ -45,9 +47,13 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
 
     OutboxStorage(MachineSettings owner, Monitor monitor) {
         this.monitor = monitor;
+        settings = settingsOf(owner);
+        nodeDirectory = settings.directory().resolve(NODE);
+    }
+
+    static MachineSettings settingsOf(MachineSettings owner) {
         Path directory = owner.directory().resolve(DIRECTORY);
-        nodeDirectory = directory.resolve("node-1");
-        settings = new MachineSettings(
+        return new MachineSettings(
                 owner.name() + "-outbox",
                 directory,
                 Storage.directory(directory),
@@ -80,11 +86,13 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
         try {
             started = MachineLauncher.startContinuingAfterDamage(settings);
         } catch (StartFailedException e) {
+            monitor.outboxCount().setUnreadable(true);
             failure = e;
             failedNs = System.nanoTime();
             throw e;
         }
         machine = started;
+        monitor.outboxCount().setUnreadable(false);
         monitor.liveness().include(started.monitor().liveness());
         if (hasDamagedFiles()) {
             reportDamage();

@@ -33,7 +33,7 @@ class BusyMemberTest {
             UpstreamSettings member = new UpstreamSettings(
                     server.getInetAddress().getHostAddress(), server.getLocalPort(), null, null, null);
 
-            assertThatThrownBy(() -> ClusterMember.resize(member, "127.0.0.1:1", true))
+            assertThatThrownBy(() -> ClusterMember.add(member, "127.0.0.1:1"))
                     .hasMessageContaining("the second request");
             served.join();
         }
