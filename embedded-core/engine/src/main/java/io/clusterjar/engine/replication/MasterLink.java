@@ -521,7 +521,9 @@ final class MasterLink implements StreamHandler {
 
     private void onAuthReply(RespValue reply) {
         if (reply instanceof RespValue.ErrorReply) {
-            drop(AUTH_FAILED + text(reply));
+            String error = text(reply);
+            int echo = error.indexOf(", with args beginning with"); // a master without AUTH quotes the password
+            drop(AUTH_FAILED + (echo < 0 ? error : error.substring(0, echo)));
         }
     }
 
