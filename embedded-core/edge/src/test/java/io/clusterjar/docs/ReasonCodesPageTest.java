@@ -131,7 +131,8 @@ class ReasonCodesPageTest {
                 row(
                         "A replica has no link to its master, synchronises, or is over 4 s behind in a site",
                         "A replica outside a site has never synchronised, or has `replica-serve-stale-data no`",
-                        "If it lasts, check the network, the login, the replica's heap and disk, and that "
+                        "If resyncs repeat, the master's log names the limit to raise, such as the master's `-Xmx`. "
+                                + "Otherwise check the network, the login, the replica's heap and disk, and that "
                                 + "`--server-version` and `--modules` match the master's.");
             case CREDENTIALS ->
                 row(

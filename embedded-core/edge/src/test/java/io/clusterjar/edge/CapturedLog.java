@@ -36,6 +36,11 @@ public final class CapturedLog implements BeforeAllCallback, BeforeEachCallback,
         return List.copyOf(LINES);
     }
 
+    /** Returns the warnings of the engine. Unlike events, they do not start with the machine's name. */
+    static List<String> nodeWarnings() {
+        return LINES.stream().filter(line -> line.startsWith("WARNING node-")).toList();
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
         ROOT.setUseParentHandlers(false);

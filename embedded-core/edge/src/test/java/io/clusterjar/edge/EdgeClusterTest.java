@@ -56,6 +56,7 @@ class EdgeClusterTest {
                         .filter(node -> !node.slots().isEmpty()))
                 .hasSize(3);
         assertKeys(machines.get(1));
+        assertThat(CapturedLog.nodeWarnings()).isEmpty();
     }
 
     @Test
@@ -98,7 +99,7 @@ class EdgeClusterTest {
     @Test
     @Tag("long")
     @Timeout(value = 10, unit = TimeUnit.MINUTES) // It migrates 8,192 slots, which takes minutes on a busy machine.
-    void shouldAddAndRemoveAMachineWhenLinksUseTls() throws IOException {
+    void shouldRestartBackUpAndResizeWithoutNodeWarningsWhenLinksUseTls() throws IOException {
         try (EmbeddedRedis authority = EmbeddedRedis.builder().tls().start()) {
             Path[] pem = Stream.of("tls-cert-file", "tls-key-file", "tls-ca-cert-file")
                     .map(name ->
@@ -108,6 +109,12 @@ class EdgeClusterTest {
             options = builder -> builder.tls(pem[0], pem[1], pem[2]).minReplicasToWrite(1);
             form(3);
             write();
+            for (int index = 0; index < 3; index++) {
+                machines.remove(index).close();
+                start(index, 3);
+                awaitPlacement();
+            }
+            machines.get(0).backup(directory.resolve("backup.rdb"));
             peers.add(freePeer());
             start(3, 4);
 
@@ -129,6 +136,7 @@ class EdgeClusterTest {
                 assertThat(slotCount(machine)).isBetween(5461, 5462);
             }
             assertKeys(machines.get(1));
+            assertThat(CapturedLog.nodeWarnings()).isEmpty();
             closeMachines();
         }
     }

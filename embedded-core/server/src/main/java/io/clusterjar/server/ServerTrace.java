@@ -28,7 +28,7 @@ final class ServerTrace implements ClusterTrace {
         ServerLog.Level level =
                 switch (severity) {
                     case PROGRESS, NOTICE -> ServerLog.Level.NOTICE;
-                    case FAULT, WARNING -> ServerLog.Level.WARNING;
+                    case EXPECTED, FAULT, WARNING -> ServerLog.Level.WARNING;
                 };
         log.log(
                 repeats.tryAcquire(text, System.nanoTime()) ? level : ServerLog.Level.VERBOSE,

@@ -98,9 +98,11 @@ final class EventTrace implements InstanceTrace {
 
     @Override
     public void log(Severity severity, String text) {
-        if (severity == Severity.WARNING) {
+        if (severity == Severity.WARNING || (severity == Severity.FAULT && launcher.isProduction())) {
             long nowNs = launcher.isProduction() ? launcher.runtime().time().nowNs() : 0; // a test can skip days
-            int count = warnings.count(text, launcher.resets(), nowNs);
+            int detailStart = severity == Severity.FAULT ? text.indexOf(": ") : -1;
+            int count =
+                    warnings.count(detailStart < 0 ? text : text.substring(0, detailStart), launcher.resets(), nowNs);
             String note = count == RepeatedWarnings.MAX_REPEATS ? " (further repeats are logged at DEBUG)" : "";
             log(count <= RepeatedWarnings.MAX_REPEATS ? Level.WARNING : Level.DEBUG, text + note);
         } else if (severity != Severity.PROGRESS) {
@@ -162,6 +164,9 @@ final class EventTrace implements InstanceTrace {
     @Override
     public void onManualFailover(String step) {
         notifyEvent("manual-failover");
+        if (step.equals(MANUAL_FAILOVER_TIMED_OUT)) {
+            fault("Manual failover timed out.");
+        }
         String named = NodeIds.PATTERN.matcher(step).replaceAll(id -> recorder.laneOfId(id.group())
                 .name());
         recorder.record(EventKind.MANUAL_FAILOVER, node, null, named);

@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Counts the warnings of one node, because a cron that retries can repeat one thousands of times in a clock advance.
- * Warnings that differ only in their numbers count as the same. Used on the node's loop or at a safepoint.
+ * Warnings that differ only in numbers, addresses, IDs or {@code name=value} fields count as the same.
+ * Used on the node's loop or at a safepoint.
  */
 final class RepeatedWarnings {
     /** How often the same warning is logged until the next restart, reset or quiet period. */
@@ -33,7 +34,7 @@ final class RepeatedWarnings {
             resets = currentResets;
             counts.clear();
         }
-        String kind = withoutNumbers(warning);
+        String kind = withoutValues(warning);
         Seen before = counts.remove(kind);
         int count =
                 before == null || nowNs - before.lastNs() >= QUIET_NS ? 1 : Math.min(before.count(), MAX_REPEATS) + 1;
@@ -44,12 +45,24 @@ final class RepeatedWarnings {
         return count;
     }
 
-    /** Uses no regular expression, whose classes might have to be initialised while the heap is full. */
-    private static String withoutNumbers(String text) {
+    /**
+     * Removes the words that contain a digit or an equals sign. Uses no regular expression, whose classes might have to
+     * be initialised while the heap is full.
+     */
+    private static String withoutValues(String text) {
         StringBuilder rest = new StringBuilder(text.length());
+        int wordStart = 0;
+        boolean isValue = false;
         for (int i = 0; i < text.length(); i++) {
-            if (!Character.isDigit(text.charAt(i))) {
-                rest.append(text.charAt(i));
+            char c = text.charAt(i);
+            if (c == ' ') {
+                wordStart = rest.append(c).length();
+                isValue = false;
+            } else if (c == '=' || Character.isDigit(c)) {
+                rest.setLength(wordStart);
+                isValue = true;
+            } else if (!isValue) {
+                rest.append(c);
             }
         }
         return rest.toString();

@@ -10,4 +10,9 @@ public interface ClusterTrace extends MembershipTrace, ElectionTrace, NodeLog {
 
     /** Called after {@code nodes.conf} is written, following a change of role, epoch, slot, vote or flag. */
     default void onSaved() {}
+
+    @Override
+    default void onSendBufferExceeded(long queuedBytes) {
+        fault("Freeing cluster link (" + queuedBytes + " bytes) due to exceeding cluster-link-sendbuf-limit.");
+    }
 }

@@ -88,6 +88,10 @@ final class StreamBusLink extends BusLink implements StreamHandler, BusFramer.Si
 
     private void processPackets(byte[] bytes, int offset, int length) {
         if (!framer.accept(bytes, offset, length, this)) {
+            agent.env()
+                    .log()
+                    .fault("Bad message length or signature received on the Cluster bus"
+                            + (stream == null ? "" : " from " + stream.remote()));
             agent.stateMachine().membership().onProtocolError(this);
         }
     }

@@ -229,8 +229,15 @@ public final class Clients {
         SafeLog.log(env.log(), "Out of memory serving a client; closing its connection", error);
     }
 
+    void onTlsFailure(Connection client, String failure) {
+        env.log()
+                .fault("Error accepting a client connection: " + failure + " (addr=" + client.remoteAddress()
+                        + " laddr=" + client.localAddress() + ")");
+    }
+
     void checkQueryBuffer(Connection client) {
         if (client.parser.isOutOfMemory()) {
+            env.log().fault("Closing client whose request does not fit into the heap (-Xmx): " + client.describe());
             client.needsFullResync = client.kind() == Caller.Kind.MASTER;
             env.stats().queryLimitDisconnections++;
             client.kill();

@@ -262,6 +262,9 @@ public final class Connection implements StreamHandler {
     public void onClose(Stream source, CloseCause cause) {
         peerClosed = true;
         removeIfDone();
+        if (lastCommand == null && !source.tlsFailure().isEmpty()) {
+            clients.onTlsFailure(this, source.tlsFailure());
+        }
     }
 
     @Override

@@ -19,6 +19,8 @@ final class OutputLimits {
     /** How many bytes of requests Redis reads from a client before it sends replies. */
     static final int REQUEST_BATCH_BYTES = 16 * 1024;
 
+    private static final String HEAP_LIMIT = "its share of the free heap. Raise -Xmx on this machine";
+
     private final NodeEnvironment env;
     private final Settings settings;
     private final NodeTime time;
@@ -53,7 +55,7 @@ final class OutputLimits {
         long hard = settings.outputLimits[limitsIndex(client)];
         boolean exceeded = hard > 0 && client.outputBytes() - client.batchStartBytes - UNCOUNTED_BYTES > hard;
         if (exceeded) {
-            close(client);
+            close(client, client.outputBytes(), describeLimit("hard", hard));
         }
         return exceeded;
     }
@@ -78,21 +80,18 @@ final class OutputLimits {
         long softMs = limits[index + 2] * 1000;
         long countedBytes =
                 client.kind() == Caller.Kind.REPLICA ? queuedBytes : Math.max(0, queuedBytes - UNCOUNTED_BYTES);
-        if ((hard > 0 && countedBytes > hard)
-                || (countedBytes > UNAUTHENTICATED_LIMIT_BYTES && client.requiresAuth())
-                || !canBuffer(client, queuedBytes)) {
-            close(client);
-            return;
-        }
-        if (soft == 0 || countedBytes <= soft) {
+        if (hard > 0 && countedBytes > hard) {
+            close(client, queuedBytes, describeLimit("hard", hard));
+        } else if (countedBytes > UNAUTHENTICATED_LIMIT_BYTES && client.requiresAuth()) {
+            close(client, queuedBytes, "the limit for unauthenticated clients");
+        } else if (!canBuffer(client, queuedBytes)) {
+            close(client, queuedBytes, HEAP_LIMIT);
+        } else if (soft == 0 || countedBytes <= soft) {
             client.softLimitSinceMs = -1;
-            return;
-        }
-        long nowMs = time.monotonicMs();
-        if (client.softLimitSinceMs < 0) {
-            client.softLimitSinceMs = nowMs;
-        } else if (nowMs - client.softLimitSinceMs > softMs) {
-            close(client);
+        } else if (client.softLimitSinceMs < 0) {
+            client.softLimitSinceMs = time.monotonicMs();
+        } else if (time.monotonicMs() - client.softLimitSinceMs > softMs) {
+            close(client, queuedBytes, describeLimit("soft", soft));
         }
     }
 
@@ -119,10 +118,21 @@ final class OutputLimits {
         return !client.usesTls() || memory.canAllocate(lengthBytes);
     }
 
+    private static String describeLimit(String kind, long limitBytes) {
+        return "the " + kind + " limit of " + limitBytes + " bytes. Raise client-output-buffer-limit";
+    }
+
+    /** Closes a client whose output does not fit into the heap. */
     void close(Connection client) {
+        close(client, client.outputBytes(), HEAP_LIMIT);
+    }
+
+    private void close(Connection client, long pendingBytes, String limit) {
+        String receiver = client.kind() == Caller.Kind.REPLICA ? "replica" : "client";
         env.log()
                 .fault("Client " + client.describe()
-                        + " scheduled to be closed ASAP for overcoming of output buffer limits.");
+                        + " scheduled to be closed ASAP for overcoming of output buffer limits. The output for this "
+                        + receiver + " (" + pendingBytes + " bytes so far) exceeds " + limit);
         stats.outputLimitDisconnections++;
         client.kill();
     }

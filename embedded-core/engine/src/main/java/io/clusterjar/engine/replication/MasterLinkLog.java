@@ -3,6 +3,7 @@ package io.clusterjar.engine.replication;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.util.NodeLog;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A replica's log messages about its master link, in Redis' wording. */
@@ -75,6 +76,20 @@ final class MasterLinkLog {
         log.progress("MASTER <-> REPLICA sync: Finished with success");
     }
 
+    /** Returns true if a master that restarts or hands over causes this failure. Health reports one that lasts. */
+    private static boolean isExpected(String reason) {
+        for (CloseCause cause : List.of(CloseCause.END_OF_STREAM, CloseCause.RESET, CloseCause.REFUSED)) {
+            if (reason.equals(closed(MasterLink.State.CONNECTING, cause, ""))
+                    || reason.equals(closed(MasterLink.State.HANDSHAKE, cause, ""))) {
+                return true;
+            }
+        }
+        return reason.contains("-LOADING ")
+                || reason.contains("-MASTERDOWN ")
+                || reason.contains("Keeping my data")
+                || reason.startsWith("Waiting for the other copies");
+    }
+
     /** Logs the end of a link. The replica retries every second, so an authentication failure warns only once. */
     void lost(String reason, boolean wasConnected) {
         boolean denied =
@@ -83,7 +98,7 @@ final class MasterLinkLog {
             authFailure = reason;
             log.warning(reason);
         } else if (!reason.isEmpty()) {
-            log.fault(reason);
+            log.log(denied || isExpected(reason) ? NodeLog.Severity.EXPECTED : NodeLog.Severity.FAULT, reason);
         }
         if (wasConnected) {
             log.progress("Connection with master lost.");

@@ -2,7 +2,8 @@ package io.clusterjar.engine.util;
 
 /**
  * The log of one node. Lines use Redis' wording, so that searches written for Redis find them. The standalone server
- * writes them at Redis' levels. An embedded node prints only {@link Severity#WARNING}, so that tests stay quiet.
+ * writes them at Redis' levels. A test's node prints only {@link Severity#WARNING}, so that tests stay quiet. An edge
+ * machine also prints {@link Severity#FAULT}.
  */
 public interface NodeLog {
     enum Severity {
@@ -10,7 +11,12 @@ public interface NodeLog {
         PROGRESS,
         /** A notice in Redis. Embedded nodes log it at DEBUG. */
         NOTICE,
-        /** A warning in Redis that tests provoke on purpose, such as a lost link. Embedded nodes log it at DEBUG. */
+        /** A warning in Redis that a planned restart causes, or a known repeat. Embedded nodes log it at DEBUG. */
+        EXPECTED,
+        /**
+         * A warning in Redis that tests provoke on purpose, such as a timeout. A test's node logs it at DEBUG. Quote a
+         * peer only after a colon and a space, where the rate limit stops comparing.
+         */
         FAULT,
         /** A warning in Redis that points to lost data or a wrong configuration. */
         WARNING

@@ -9,7 +9,7 @@ public final class RecordedLog implements ClusterTrace {
 
     @Override
     public void log(Severity severity, String text) {
-        lines.add((severity == Severity.WARNING || severity == Severity.FAULT ? "# " : "* ") + text);
+        lines.add((severity == Severity.PROGRESS || severity == Severity.NOTICE ? "* " : "# ") + text);
     }
 
     public List<String> lines() {

@@ -2,6 +2,9 @@ package io.clusterjar.engine.cluster.election;
 
 /** A listener for election events. */
 public interface ElectionTrace {
+    /** The step of {@link #onManualFailover} that Redis logs as a warning. */
+    String MANUAL_FAILOVER_TIMED_OUT = "timed out";
+
     default void onElectionScheduled(long delayMs, int rank, long offset) {}
 
     default void onElectionStarted(long epoch, int rank, long offset) {}

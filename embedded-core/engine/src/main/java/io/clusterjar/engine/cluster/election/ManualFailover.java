@@ -93,7 +93,7 @@ public final class ManualFailover {
     /** Aborts the failover if it has timed out. */
     public void onCron(long nowMs) {
         if (deadlineMs != 0 && deadlineMs < nowMs) {
-            trace.onManualFailover("timed out");
+            trace.onManualFailover(ElectionTrace.MANUAL_FAILOVER_TIMED_OUT);
             reset();
         }
     }

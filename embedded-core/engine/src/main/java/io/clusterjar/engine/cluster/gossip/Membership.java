@@ -253,6 +253,7 @@ public final class Membership {
     private void closeIfOverLimit(@Nullable BusLink link, long limitBytes) {
         if (link != null && link.queuedBytes() > limitBytes) {
             counters.bufferLimitExceeded++;
+            trace.onSendBufferExceeded(link.queuedBytes());
             link.close();
         }
     }

@@ -23,6 +23,9 @@ public interface MembershipTrace {
     /** Called when {@code count} slots are reassigned to {@code owner}. */
     default void onSlots(KnownNode owner, int count, long epoch) {}
 
+    /** Called before a link is closed for exceeding {@code cluster-link-sendbuf-limit}. */
+    default void onSendBufferExceeded(long queuedBytes) {}
+
     /** Writes a line to the node's log. */
     default void log(String text) {}
 }
