@@ -18,6 +18,9 @@ import redis.clients.jedis.Jedis;
 final class ThroughputSection {
     private static final int PIPELINE = 16;
     private static final int WARM_UPS = 3;
+    /** Each turn begins with a handshake for each connection, which would take half of a turn of the usual length. */
+    private static final int TLS_TURN_FACTOR = 10;
+
     private static final String TLS_SET = "`SET` over TLS";
     private static final List<String> TESTS = List.of("set", "get", "incr", "mset", "lpush", "sadd", "hset", "zadd");
     private static final String LOCK = """
@@ -53,8 +56,9 @@ final class ThroughputSection {
         report.heading("Throughput");
         report.paragraph("""
                 Requests per second of `redis-benchmark -c 50`, relative to the reference. Higher is better. The two
-                servers take turns after a warm-up, and each figure is the median ratio of %d turns.
-                """.formatted(sizes.rounds()));
+                servers take turns after a warm-up, and each figure is the median ratio of %d turns. A turn includes its
+                50 connects, so the turns of `SET` over TLS are %d times as long.
+                """.formatted(sizes.rounds(), TLS_TURN_FACTOR));
         if (!Servers.isInstalled("redis-benchmark", report) || !Servers.isInstalled(Servers.REDIS, report)) {
             return;
         }
@@ -118,10 +122,15 @@ final class ThroughputSection {
                     "--tls-ca-cert-file",
                     ca);
             redis.awaitPongs();
-            compare(
-                    TLS_SET,
-                    new Pair(embedded.port(), port, Servers.nameOf(Servers.REDIS)),
-                    List.of("--tls", "--cacert", ca, "--cert", cert, "--key", key, "-t", "set"));
+            Pair pair = new Pair(embedded.port(), port, Servers.nameOf(Servers.REDIS));
+            List<String> set = List.of("--tls", "--cacert", ca, "--cert", cert, "--key", key, "-t", "set");
+            compare(TLS_SET, pair, set, TLS_TURN_FACTOR);
+            Result handshakes = measure(pair, new RedisBenchmark(1, RedisBenchmark.CONNECTIONS, 1, set));
+            rows.add(List.of(
+                    "A mutual TLS handshake and one `SET`",
+                    pair.reference(),
+                    Report.format("%.2f", handshakes.ratio()),
+                    ""));
         }
     }
 
@@ -166,8 +175,14 @@ final class ThroughputSection {
     }
 
     private void compare(String title, Pair pair, List<String> arguments) throws IOException, InterruptedException {
-        Result single = measure(pair, new RedisBenchmark(1, sizes.keys() / 50, sizes.keys() / 10, arguments));
-        Result pipelined = measure(pair, new RedisBenchmark(PIPELINE, sizes.keys() / 10, sizes.keys() / 10, arguments));
+        compare(title, pair, arguments, 1);
+    }
+
+    private void compare(String title, Pair pair, List<String> arguments, int turnFactor)
+            throws IOException, InterruptedException {
+        int requests = turnFactor * sizes.keys() / 50;
+        Result single = measure(pair, new RedisBenchmark(1, requests, sizes.keys() / 10, arguments));
+        Result pipelined = measure(pair, new RedisBenchmark(PIPELINE, 5 * requests, sizes.keys() / 10, arguments));
         unpipelined.put(title, single);
         rows.add(List.of(
                 title,
