@@ -254,4 +254,18 @@ class OutboxCentralTest {
             }
         }
     }
+
+    @Test
+    void shouldNotLogThePasswordWhenTheCentralServerLacksAuth() {
+        try (EmbeddedRedis central = EmbeddedRedis.builder()
+                        .config("rename-command", "AUTH LOGIN")
+                        .start();
+                EdgeRedis edge = fixture.machine(
+                                directory, upstream(central.initialMaster()).password("secret"))
+                        .start()) {
+            fixture.awaitLog(central, "unknown command");
+
+            assertThat(fixture.log + " " + edge.health()).doesNotContain("secret");
+        }
+    }
 }

@@ -92,7 +92,8 @@ public final class SocketConnection implements AutoCloseable {
         private final String code;
 
         ErrorReplyException(String subject, Reply error) {
-            super(subject + ": " + error.text());
+            // A server without AUTH quotes the password.
+            super(subject + ": " + error.text().split(", with args beginning with", 2)[0]);
             code = error.text().split(" ", 2)[0];
         }
 
