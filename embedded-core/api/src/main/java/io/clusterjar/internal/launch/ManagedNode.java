@@ -2,7 +2,6 @@ package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.client.InProcessStream;
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.LostEvents;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.intercept.FailedRequests;
 import io.clusterjar.engine.intercept.RequestRules;
@@ -41,7 +40,6 @@ public final class ManagedNode {
     private final int index;
     private final NodeVersion version;
     private final FailedRequests failedRequests = new FailedRequests();
-    private final LostEvents lostEvents = new LostEvents();
 
     private final FaultyDisk disk;
     private final NodeAddresses addresses;
@@ -101,10 +99,6 @@ public final class ManagedNode {
 
     public FailedRequests failedRequests() {
         return failedRequests;
-    }
-
-    public LostEvents lostEvents() {
-        return lostEvents;
     }
 
     /** Returns the address that clients connect to. */

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.config.LostEvents;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.intercept.InjectedCrashException;
 import io.clusterjar.engine.node.NodePorts;
@@ -19,7 +20,10 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,7 @@ public final class NodeLifecycle {
     private final CompositeListener listener = new CompositeListener();
     private final DamageRecovery damage;
     private final RepeatedWarnings failures = new RepeatedWarnings();
+    private final Map<String, LostEvents> lostEvents = new ConcurrentHashMap<>();
 
     NodeLifecycle(Launcher launcher, NodeRuntime runtime, TimelineRecorder recorder, DeploymentLayout layout) {
         this.launcher = launcher;
@@ -53,6 +58,12 @@ public final class NodeLifecycle {
 
     public DamageRecovery damage() {
         return damage;
+    }
+
+    /** Returns the same object for every start of a node. */
+    public LostEvents lostEventsOf(String node) {
+        lostEvents.putIfAbsent(node, new LostEvents());
+        return Objects.requireNonNull(lostEvents.get(node));
     }
 
     /** Sets the persistent metadata. Called before the first node starts. */
@@ -98,7 +109,7 @@ public final class NodeLifecycle {
         try {
             NodeDefinition definition = managedNode.definition();
             ServerConfig config = definition.config().copy();
-            config.lostEvents(managedNode.lostEvents());
+            config.lostEvents(lostEventsOf(managedNode.name()));
             NodePorts ports = new NodePorts(
                     host.clock(), host.timers(), host.random(), host.net(), managedNode.disk(), host.memory());
             TimelineLane lane = lane(managedNode);

@@ -4,7 +4,6 @@ import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.monitor.SyncRecord;
 import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.persistence.aof.AofListLength;
 import io.clusterjar.engine.site.events.EventKeys;
 import io.clusterjar.runtime.os.FileDisk;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ record ReplacedEvents(long count, Path aside, @Nullable String failure) {
             return new ReplacedEvents(0, aside, null);
         }
         try (FileDisk disk = new FileDisk(node)) {
-            return new ReplacedEvents(AofListLength.of(EventKeys.FIRST_KEY, disk, config), aside, null);
+            return new ReplacedEvents(EventKeys.countStored(disk, config), aside, null);
         } catch (RuntimeException | OutOfMemoryError e) { // damage is a usual reason for a restore
             return new ReplacedEvents(0, aside, String.valueOf(e.getMessage()));
         }

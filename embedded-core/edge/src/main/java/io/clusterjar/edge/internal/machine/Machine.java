@@ -63,7 +63,11 @@ public final class Machine implements AutoCloseable {
     public void startMonitoring() {
         DamageReporter.start(this, monitor);
         for (Server node : nodes) {
-            node.managedNode().lostEvents().setListener((count, cause) -> reportLostEvents(node.name(), count, cause));
+            deployment()
+                    .launcher()
+                    .lifecycle()
+                    .lostEventsOf(node.name())
+                    .setListener((count, cause) -> reportLostEvents(node.name(), count, cause));
         }
         closeLater(monitor.watch(deployment(), nodes));
         if (ownsDeployment) {

@@ -38,9 +38,10 @@ final class SimulatedOutbox implements AutoCloseable {
 
     SimulatedOutbox(SimulatedSite site) {
         this.site = site;
-        site.cluster.nodes().forEach(node -> Handles.server(node)
-                .managedNode()
-                .lostEvents()
+        site.cluster.nodes().forEach(node -> Handles.deployment(site.cluster)
+                .launcher()
+                .lifecycle()
+                .lostEventsOf(node.name())
                 .setListener((count, cause) -> reportedLost += count));
     }
 

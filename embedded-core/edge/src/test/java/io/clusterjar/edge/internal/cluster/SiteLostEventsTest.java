@@ -41,7 +41,7 @@ class SiteLostEventsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("clusterjar.test.seeds", 2));
+        return LongStream.range(0, Long.getLong("clusterjar.test.eventSeeds", 2));
     }
 
     @ParameterizedTest

@@ -9,6 +9,8 @@ import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.FollowUp;
+import io.clusterjar.engine.persistence.aof.AofListLength;
+import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.slot.SlotSet;
@@ -39,7 +41,7 @@ public final class EventKeys implements FollowUp.Source {
     public static final String COMMAND = "CLUSTERJAR.EVENT";
     public static final String PREFIX = "clusterjar:outbox:";
     /** The list of slot 0, which is the only one of a machine without peers. */
-    public static final String FIRST_KEY = PREFIX + "{3560}";
+    static final String FIRST_KEY = PREFIX + "{3560}";
     /** The code of the error at a limit. */
     public static final String FULL = "OUTBOXFULL";
 
@@ -81,6 +83,11 @@ public final class EventKeys implements FollowUp.Source {
         config = engine.env().config();
         engine.dispatcher().setFollowUps(this);
         engine.dataset().attachGuard(new DeletionGuard(engine, this));
+    }
+
+    /** Counts the events in the AOF of a stopped machine without peers, or throws what a load would throw. */
+    public static long countStored(Disk disk, ServerConfig config) {
+        return AofListLength.of(FIRST_KEY, disk, config);
     }
 
     @Override
