@@ -148,8 +148,8 @@ class ReasonCodesPageTest {
                         "Set the clocks, and run NTP.");
             case OUTBOX_UNDELIVERED ->
                 row(
-                        "The central server is unreachable, has never answered or rejects events, or the outbox is "
-                                + "full",
+                        "The central server is unreachable, has never answered or rejects events, "
+                                + "the outbox is full, or a removed machine still has events",
                         "Never",
                         "Check the network and the `--outbox-*` flags. Queued events are kept. For a long outage, "
                                 + "raise the [limits](../guides/edge/edge-outbox.md).");
@@ -162,7 +162,8 @@ class ReasonCodesPageTest {
             case MISCONFIGURED ->
                 row(
                         "Machines differ in `--modules`, `--confirm-replies` or `--outbox`, `--peers` "
-                                + "lacks this machine, or a [parameter](../guides/edge/edge-operations.md#administrative-commands) "
+                                + "lacks this machine, a replica or a machine without `--outbox` has queued events, "
+                                + "or a [parameter](../guides/edge/edge-operations.md#administrative-commands) "
                                 + "is unsafe",
                         "Never",
                         "Correct the option that the text names. During a rolling change of it, continue with the "
