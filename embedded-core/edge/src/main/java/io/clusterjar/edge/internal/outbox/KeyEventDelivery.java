@@ -114,7 +114,7 @@ public final class KeyEventDelivery implements Delivery {
             try {
                 delivered += keys.get(i).isEmpty() ? 0 : deliver(queues.get(i), keys.get(i));
             } catch (RejectedException e) { // one master must not hold up the others
-                failure = e;
+                failure = queues.get(i).hasEvents() ? e : failure; // after a handover, the next master has them
             }
         }
         if (failure != null) {

@@ -126,4 +126,19 @@ class KeyEventDeliveryTest {
 
         assertThat(delivery.lost()).isEqualTo(2);
     }
+
+    @Test
+    void shouldNotFailWhenTheNodeBecomesAReplicaDuringABatch() throws IOException {
+        KeyEventDelivery delivery = delivery(command -> {
+            if (hasEvents(command)) {
+                edge.client().execute("REPLICAOF", "127.0.0.1", String.valueOf(master.port()));
+                central.await()
+                        .untilAsserted(() -> assertThat((String) edge.client().execute("INFO", "replication"))
+                                .contains("master_link_status:up"));
+            }
+            return send(command);
+        });
+
+        assertThat(delivery.deliverBatch()).isEqualTo(Delivery.Result.NOTHING_QUEUED);
+    }
 }
