@@ -105,7 +105,7 @@ class RunThreadsTest {
                 .runSeed(1);
         assertThat(result.violation().orElseThrow())
                 .hasMessageContaining("threads did not finish within 10s of healing")
-                .hasMessageContaining("raise duration (now 10s), or Simulation.convergence(..)")
+                .hasMessageContaining("raise duration (now 10s) or Simulation.convergence(..)")
                 .hasMessageContaining("thread endless waits at " + RunThreadsTest.class.getName());
     }
 
