@@ -8,13 +8,18 @@ import io.clusterjar.ServerNode;
 import io.clusterjar.cli.deployment.DeploymentLauncher;
 import io.clusterjar.cli.deployment.DeploymentOptions;
 import io.clusterjar.testing.FreePorts;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +36,47 @@ class SharedPortTest {
 
     private final int first = FreePorts.consecutive(SENTINEL_OFFSET + 3);
     private final List<String> warnings = new ArrayList<>();
+    private final List<Closeable> sockets = new ArrayList<>();
+
+    /** The state of a port. The probe finds a listener, but only a failed start finds a bound socket. */
+    enum Port {
+        FREE,
+        LISTENING,
+        BOUND
+    }
+
+    @AfterEach
+    void closeSockets() throws IOException {
+        for (Closeable socket : sockets) {
+            socket.close();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LISTENING, FREE",
+        "BOUND, FREE",
+        "FREE, LISTENING",
+        "FREE, BOUND",
+        "LISTENING, BOUND",
+        "BOUND, LISTENING"
+    })
+    void shouldMoveAndNameOnlyTheGroupsWithAConflict(Port node, Port sentinel) throws IOException {
+        occupy(first + 1, node);
+        occupy(first + SENTINEL_OFFSET + 1, sentinel);
+        try (RedisDeployment deployment = start("--sentinel=orders")) {
+            assertGroup(deployment, "nodes", first, node != Port.FREE);
+            assertGroup(deployment, "sentinels", first + SENTINEL_OFFSET, sentinel != Port.FREE);
+        }
+    }
+
+    @Test
+    void shouldMoveTheNodesWhenTheSentinelsAreGivenTheirPorts() {
+        try (RedisDeployment deployment = start("--sentinel=orders", "--sentinel-port=" + (first + 1))) {
+            assertGroup(deployment, "nodes", first, true);
+            assertGroup(deployment, "sentinels", first + 1, false);
+        }
+    }
 
     @ParameterizedTest
     @CsvSource({
@@ -78,6 +124,25 @@ class SharedPortTest {
                 Invocation up = Invocation.start(home, ("up --json " + options + " " + first).split(" "))) {
             assertThat(up.awaitJson().toString()).contains("127.0.0.1:" + first);
             assertThat(up.err()).containsOnlyOnce("another program listens on [::1]:" + other.getLocalPort());
+        }
+    }
+
+    private void assertGroup(RedisDeployment deployment, String group, int port, boolean hasMoved) {
+        assertThat(deployment.servers())
+                .filteredOn(server -> server.port() == port)
+                .hasSize(hasMoved ? 0 : 1);
+        assertThat(warnings)
+                .filteredOn(warning -> warning.contains(":" + (port + 1)) && warning.endsWith("for the " + group))
+                .hasSize(hasMoved ? 1 : 0);
+    }
+
+    private void occupy(int port, Port state) throws IOException {
+        if (state == Port.LISTENING) {
+            sockets.add(listen("127.0.0.1", port));
+        } else if (state == Port.BOUND) {
+            SocketChannel socket = SocketChannel.open(StandardProtocolFamily.INET);
+            sockets.add(socket);
+            socket.bind(new InetSocketAddress("127.0.0.1", port));
         }
     }
 

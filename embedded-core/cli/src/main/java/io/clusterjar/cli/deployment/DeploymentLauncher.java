@@ -40,35 +40,50 @@ public final class DeploymentLauncher {
 
     /**
      * Starts on the ports of the options. Where the options have none, it uses the preferred ports if they are free,
-     * and otherwise any free ports.
+     * and otherwise any free ports. The nodes and the sentinels move independently.
      *
      * @param warnings receives a message if the preferred ports are in use, or another program shares an explicit port
      */
     public RedisDeployment startPreferring(int port, int sentinelPort, Consumer<String> warnings) {
         requireNonNull(warnings, "warnings");
-        DeploymentDescription preferred = onPorts(port, sentinelPort);
-        DeploymentDescription fallback = onPorts(FREE_PORTS, FREE_PORTS);
-        List<Integer> explicitPorts = fixedPorts(fallback);
-        List<PortProbe.Listener> others = PortProbe.findListeners(fixedPorts(preferred));
-        RedisDeployment deployment;
-        try {
-            for (PortProbe.Listener other : others) {
-                if (!explicitPorts.contains(other.port())) {
-                    throw new PortInUseException(other.description());
-                }
-            }
-            deployment = startNodes(preferred);
-        } catch (PortInUseException e) {
-            if (fallback.equals(preferred)) {
-                throw e;
-            }
-            deployment = startNodes(fallback);
-            warnings.accept(e.reason + "; using free ports instead");
-        }
+        List<Integer> explicitPorts = fixedPorts(onPorts(FREE_PORTS, FREE_PORTS));
+        List<PortProbe.Listener> others = PortProbe.findListeners(fixedPorts(onPorts(port, sentinelPort)));
+        List<PortProbe.Listener> avoided = others.stream()
+                .filter(other -> !explicitPorts.contains(other.port()))
+                .toList();
+        RedisDeployment deployment = startAvoiding(avoided, port, sentinelPort, warnings);
         others.stream()
                 .filter(other -> explicitPorts.contains(other.port()))
                 .forEach(other -> warnings.accept(other.warning()));
         return withProxy(deployment);
+    }
+
+    /** Starts the nodes. Each retry moves one group from its preferred ports, so there are at most two. */
+    private RedisDeployment startAvoiding(
+            List<PortProbe.Listener> others, int port, int sentinelPort, Consumer<String> warnings) {
+        DeploymentDescription preferred = onPorts(port, sentinelPort);
+        List<Integer> ports = fixedPorts(preferred);
+        try {
+            for (PortProbe.Listener other : others) {
+                if (ports.contains(other.port())) {
+                    throw new PortInUseException(other.description());
+                }
+            }
+            return startNodes(preferred);
+        } catch (PortInUseException e) {
+            boolean movesSentinels = !preferred.equals(onPorts(port, FREE_PORTS))
+                    && fixedPorts(preferred.with("port", "--port", null)).stream()
+                            .anyMatch(e::isAt);
+            if (!movesSentinels && preferred.equals(onPorts(FREE_PORTS, sentinelPort))) {
+                throw e;
+            }
+            RedisDeployment deployment = movesSentinels
+                    ? startAvoiding(others, port, FREE_PORTS, warnings)
+                    : startAvoiding(others, FREE_PORTS, sentinelPort, warnings);
+            warnings.accept(
+                    e.reason + "; using free ports instead for the " + (movesSentinels ? "sentinels" : "nodes"));
+            return deployment;
+        }
     }
 
     /** Returns the ports of the nodes and sentinels. A description counts the nodes only for its option "ports". */
@@ -153,6 +168,10 @@ public final class DeploymentLauncher {
         PortInUseException(String reason, Throwable cause) {
             super(reason + "; choose other ports with --port, or for sentinels with --sentinel-port", cause);
             this.reason = reason;
+        }
+
+        boolean isAt(int port) {
+            return reason.endsWith(":" + port) || reason.contains(":" + port + ": ");
         }
     }
 }
