@@ -71,6 +71,16 @@ public final class ScanOptions {
                 && new BigInteger(text).bitLength() < Long.SIZE;
     }
 
+    /**
+     * Returns the position at which this node starts the scan of a collection. It is constant until the node restarts,
+     * because a fork depends only on the seed. Edge nodes share one origin, so their scans survive a failover.
+     */
+    public static int origin(Call call) {
+        return call.config().protectsData()
+                ? 0
+                : (int) call.random().fork("scan").nextLong();
+    }
+
     /** Parses the options that follow the cursor. */
     public static ScanOptions parse(Call call, Target target) {
         return parse(call.args(), target == Target.KEYS ? 2 : 3, target, call.config());

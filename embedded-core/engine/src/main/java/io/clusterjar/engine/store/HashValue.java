@@ -344,10 +344,11 @@ public final class HashValue extends Value {
      * @return the cursor of the next page, or 0 after the last page
      * @see TableScan
      */
-    public long scan(long cursor, long count, BiConsumer<Slice, Slice> visitor) {
+    public long scan(int origin, long cursor, long count, BiConsumer<Slice, Slice> visitor) {
         HashFieldTable fields = table;
         if (fields != null) {
-            return TableScan.page(fields, cursor, count, at -> visitor.accept(fields.name(at), fields.value(at)));
+            return TableScan.page(
+                    fields, origin, cursor, count, at -> visitor.accept(fields.name(at), fields.value(at)));
         }
         forEachSliceWhile((field, value) -> {
             visitor.accept(field, value);

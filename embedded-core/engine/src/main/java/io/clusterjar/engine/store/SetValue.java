@@ -180,10 +180,10 @@ public final class SetValue extends Value {
      * @return the cursor of the next page, or 0 after the last page
      * @see TableScan
      */
-    public long scan(long cursor, long count, Consumer<byte[]> visitor) {
+    public long scan(int origin, long cursor, long count, Consumer<byte[]> visitor) {
         PackedTable members = table;
         if (members != null) {
-            return TableScan.page(members, cursor, count, at -> visitor.accept(members.key(at)));
+            return TableScan.page(members, origin, cursor, count, at -> visitor.accept(members.key(at)));
         }
         forEachWhile(member -> {
             visitor.accept(member);

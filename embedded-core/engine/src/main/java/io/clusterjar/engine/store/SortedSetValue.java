@@ -117,10 +117,11 @@ public final class SortedSetValue extends Value {
      * @return the cursor of the next page, or 0 after the last page
      * @see TableScan
      */
-    public long scan(long cursor, long count, Visitor visitor) {
+    public long scan(int origin, long cursor, long count, Visitor visitor) {
         SortedSetTable members = table;
         if (members != null) {
-            return TableScan.page(members, cursor, count, at -> visitor.visit(members.key(at), members.score(at)));
+            return TableScan.page(
+                    members, origin, cursor, count, at -> visitor.visit(members.key(at), members.score(at)));
         }
         forRange(0, size(), false, visitor);
         return 0;

@@ -13,6 +13,9 @@ import java.util.function.IntConsumer;
  *
  * <p>The cursor is thus a position among the bit-reversed hashes. After the table has shrunk, it can point into the
  * middle of a slot. The entries before it are skipped, so that no entry is returned twice.
+ *
+ * <p>Positions are relative to an origin, and wrap around. A collection has the same hashes on all nodes, so the origin
+ * replaces the hash seed of a Redis process: a scan that continues with another origin misses and repeats entries.
  */
 final class TableScan {
     /** A page ends after this many slots per requested entry, even if the slots were empty. */
@@ -21,6 +24,7 @@ final class TableScan {
     private static final int INITIAL_ENTRIES = 16;
 
     private final PackedTable table;
+    private final int origin;
     /** The bucket that was read last. Consecutive slots mostly share one. */
     private int bucket = -1;
 
@@ -28,8 +32,15 @@ final class TableScan {
     private int[] positions = new int[INITIAL_ENTRIES];
     private int[] hashes = new int[INITIAL_ENTRIES];
 
-    private TableScan(PackedTable table) {
+    private TableScan(PackedTable table, int origin) {
         this.table = table;
+        this.origin = origin;
+    }
+
+    /** Visits a page of a scan that starts at {@code origin}. A table that needs only one page ignores the origin. */
+    static long page(PackedTable table, int origin, long cursor, long count, IntConsumer visitor) {
+        boolean ignoresOrigin = origin == 0 || (cursor == 0 && page(table, 0, count, position -> {}) == 0);
+        return new TableScan(table, ignoresOrigin ? 0 : origin).visitPage(cursor, count, visitor);
     }
 
     /**
@@ -38,27 +49,42 @@ final class TableScan {
      * @return the cursor of the next page, or 0 after the last page
      */
     static long page(PackedTable table, long cursor, long count, IntConsumer visitor) {
+        return new TableScan(table, 0).visitPage(cursor, count, visitor);
+    }
+
+    private long visitPage(long cursor, long count, IntConsumer visitor) {
         if (table.size() == 0) {
             return 0;
         }
-        TableScan scan = new TableScan(table);
-        // With at least as many slots as buckets, all entries of a slot are in one bucket.
+        // With at least as many slots as buckets, all entries of a slot are in one bucket, or two with an origin.
         int mask = Math.max(table.redisSlots(), RedisSizes.tableSlots(table.bucketCount())) - 1;
         long slotsLeft = Math.min(count, Integer.MAX_VALUE) * SLOTS_PER_ENTRY;
         long visited = 0;
         long next = cursor;
         do {
-            visited += scan.visit((int) next, mask, visitor);
+            visited += visitSlot((int) next, mask, visitor);
             next = Long.reverse(Long.reverse(next | ~(long) mask) + 1);
         } while (next != 0 && slotsLeft-- > 0 && visited < count);
         return next;
     }
 
-    private int visit(int cursor, int mask, IntConsumer visitor) {
+    private int visitSlot(int cursor, int mask, IntConsumer visitor) {
+        int first = table.bucketOf(shift(cursor, origin) & mask);
+        int last = table.bucketOf(shift(cursor | ~mask, origin) & mask);
+        int visited = visitBucket(first, cursor, mask, visitor);
+        return last == first ? visited : visited + visitBucket(last, cursor, mask, visitor);
+    }
+
+    /** Returns the hash that is {@code distance} positions later in the order of a scan. */
+    private static int shift(int hash, int distance) {
+        return Integer.reverse(Integer.reverse(hash) + distance);
+    }
+
+    private int visitBucket(int index, int cursor, int mask, IntConsumer visitor) {
         int slot = cursor & mask;
         int start = Integer.reverse(cursor);
-        if (table.bucketOf(slot) != bucket) {
-            read(table.bucketOf(slot));
+        if (index != bucket) {
+            read(index);
         }
         int visited = 0;
         for (int i = 0; i < entries; i++) {
@@ -82,7 +108,7 @@ final class TableScan {
         }
         table.prefetchEntries(positions, entries);
         for (int i = 0; i < entries; i++) {
-            hashes[i] = table.hashOf(positions[i]);
+            hashes[i] = shift(table.hashOf(positions[i]), -origin);
         }
     }
 }

@@ -252,6 +252,23 @@ class PackedTableTest {
     }
 
     @Test
+    void shouldScanEveryKeyOnceFromAnyOrigin() {
+        for (int size = 1; size <= 150; size++) {
+            add(size);
+            int ofAKey = Integer.reverse(table.hashOf(find(size)));
+            for (int origin : new int[] {1, -1, Integer.MIN_VALUE, Integer.MAX_VALUE, ofAKey, ofAKey + 1}) {
+                Set<Integer> seen = new HashSet<>();
+                long cursor = 0;
+                do {
+                    cursor = TableScan.page(table, origin, cursor, 2, at -> assertThat(seen.add(at))
+                            .isTrue());
+                } while (cursor != 0);
+                assertThat(seen).hasSize(size);
+            }
+        }
+    }
+
+    @Test
     void shouldScanEveryKeyThatStaysOnceWhenTheTableGrowsAndShrinksMeanwhile() {
         for (long seed = 0; seed < 30; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
@@ -265,8 +282,9 @@ class PackedTableTest {
             int first = 0;
             long cursor = 0;
             int calls = 0;
+            int origin = seed % 2 == 0 ? 0 : random.nextInt();
             do {
-                cursor = TableScan.page(table, cursor, 3, position -> assertThat(seen.add(value(position)))
+                cursor = TableScan.page(table, origin, cursor, 3, position -> assertThat(seen.add(value(position)))
                         .isTrue());
                 int adding = random.nextInt(60);
                 if (random.nextInt(40) == 0) {

@@ -22,7 +22,7 @@ final class HashScan {
         if (hash != null) {
             ScanOptions options = ScanOptions.parse(call, ScanOptions.Target.HASH);
             MemoryBudget budget = MemoryBudget.forReply(call, null);
-            next = hash.scan(cursor, options.count(), (field, value) -> {
+            next = hash.scan(ScanOptions.origin(call), cursor, options.count(), (field, value) -> {
                 byte[] name = field.toBytes();
                 if (options.matches(name) && !ExpiredFields.isExpired(call, hash, name)) {
                     budget.add(0); // Slices do not copy their bytes.

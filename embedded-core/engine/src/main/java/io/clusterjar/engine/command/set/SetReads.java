@@ -61,7 +61,7 @@ final class SetReads {
         if (set != null) {
             ScanOptions options = ScanOptions.parse(call, ScanOptions.Target.SET);
             MemoryBudget budget = MemoryBudget.forReply(call, null);
-            next = set.scan(cursor, options.count(), member -> {
+            next = set.scan(ScanOptions.origin(call), cursor, options.count(), member -> {
                 if (options.matches(member)) {
                     budget.add(member.length);
                     found.add(member);

@@ -82,7 +82,7 @@ final class SortedSetReads {
             ScanOptions options = ScanOptions.parse(call, ScanOptions.Target.SORTED_SET);
             withScores = !options.namesOnly();
             MemoryBudget budget = MemoryBudget.forReply(call, null);
-            next = set.scan(cursor, options.count(), (member, score) -> {
+            next = set.scan(ScanOptions.origin(call), cursor, options.count(), (member, score) -> {
                 if (options.matches(member)) {
                     budget.add(member.length);
                     members.add(member);
