@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 public final class PortProbe {
     private static final List<String> LOOPBACK_HOSTS = List.of("127.0.0.1", "[::1]");
 
-    /** Windows takes seconds to refuse a connection, so the probes are short and concurrent. */
+    /** A firewall or a full backlog can leave a probe unanswered, so the probes are short and concurrent. */
     private static final int TIMEOUT_MS = 100;
 
     private static final int MAX_THREADS = 16;
