@@ -26,6 +26,9 @@ public final class RedissonRecovery implements RecoverableClient {
     /** Redisson retries a subscription every second, and keeps no record of it meanwhile. */
     private static final Duration RESUBSCRIBE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** Redisson gives up a poll 3s after its timeout, so this covers timeouts below 7s. */
+    private static final Duration LOST_POLL_TIMEOUT = Duration.ofSeconds(10);
+
     private final Reflected client;
     private final RedisDeployment deployment;
     private Set<String> recordedChannels = Set.of();
@@ -54,6 +57,12 @@ public final class RedissonRecovery implements RecoverableClient {
         Polling.atMost(RESUBSCRIBE_TIMEOUT, "Redisson has subscribed again", () -> missingChannels()
                 .isEmpty());
         Polling.until("all connections of Redisson are open", this::pingAll);
+        List<Reflected> stalled =
+                connections().stream().filter(RedissonRecovery::isStalled).toList();
+        if (!stalled.isEmpty()) {
+            stalled.forEach(RedissonRecovery::awaitRelease);
+            Polling.until("all connections of Redisson are open", this::pingAll);
+        }
         Set<String> missing = missingChannels();
         if (!missing.isEmpty()) {
             throw new IllegalStateException(
@@ -106,8 +115,7 @@ public final class RedissonRecovery implements RecoverableClient {
     /** Returns true if every connection answers. Closes the channel of one that does not, so that it reconnects. */
     private boolean pingAll() {
         List<Reflected> connections = connections();
-        if (!connections.stream()
-                .allMatch(connection -> connection.call("isActive").isTrue())) {
+        if (!areActive(connections)) {
             return false;
         }
         Map<Reflected, Future<?>> pings = new LinkedHashMap<>();
@@ -128,7 +136,37 @@ public final class RedissonRecovery implements RecoverableClient {
                 .removeIf(it ->
                         it.getValue().isDone() && it.getKey().call("isActive").isTrue());
         pings.keySet().forEach(channel -> channel.call("close"));
-        return pings.isEmpty();
+        // A blocked connection gets no PING, and its reset can have arrived only with the replies to the others.
+        return pings.isEmpty() && areActive(connections);
+    }
+
+    private static boolean areActive(List<Reflected> connections) {
+        return connections.stream().allMatch(it -> it.call("isActive").isTrue());
+    }
+
+    /**
+     * Returns true if the connection is borrowed, but has no command. When Redisson gives up a poll, it releases the
+     * connection and then closes its channel. A poll that is written in between is not resent. When Redisson gives up
+     * that one too, the third can take an element of the next test, and lose it with the channel.
+     */
+    private static boolean isStalled(Reflected connection) {
+        return !connection.isA("RedisPubSubConnection")
+                && !connection.call("isClosed").isTrue()
+                && connection.call("getUsage").as(Integer.class) > 0
+                && connection.call("getCurrentCommand").isNull();
+    }
+
+    /** The limit counts from the last release, because client tracking or an open batch also keeps a connection. */
+    private static void awaitRelease(Reflected connection) {
+        long releasedNs = releasedNs(connection);
+        Polling.atMost(
+                LOST_POLL_TIMEOUT.minusNanos(Math.max(0, System.nanoTime() - releasedNs)),
+                "Redisson has given up a lost poll",
+                () -> !isStalled(connection) || releasedNs(connection) != releasedNs);
+    }
+
+    private static long releasedNs(Reflected connection) {
+        return connection.call("getLastUsageTime").as(Long.class);
     }
 
     private List<Reflected> connections() {
