@@ -10,7 +10,7 @@ public interface RecoverableClient {
      */
     void recover();
 
-    /** Called before the cleanup changes the nodes, with whether a fault has preceded it. Must not block. */
+    /** Called before the cleanup changes the nodes, with whether a fault has preceded it. Waits need a limit. */
     default void beforeCleanup(boolean afterFault) {}
 
     /** Returns true if the client needs to recover although the deployment had no fault. Must not block. */

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ResetTest {
@@ -252,6 +253,31 @@ class ResetTest {
             assertThat(Bytes.text(subscriber.read())).contains(switchBackMessage);
             assertThat(events).as("it belonged to what is over").hasSize(1);
         }
+    }
+
+    @Test
+    void shouldUnblockAReaderOnlyWhenTheRoleOfItsNodeChanges() throws IOException {
+        try (var redis = EmbeddedRedis.builder().replicas(1).start();
+                RespClient reader = client(redis.node(1).port())) {
+            ClusterNode replica = redis.node(1);
+            blockInRead(redis, reader, replica);
+            redis.reset();
+            redis.node(0).execute("XADD", "news", "*", "text", "hello");
+            assertThat(Bytes.text(reader.read())).contains("hello");
+
+            replica.execute("REPLICAOF", "NO", "ONE");
+            blockInRead(redis, reader, replica);
+            replica.execute("REPLICAOF", "127.0.0.1", String.valueOf(redis.port()));
+            assertThat(Bytes.text(reader.read())).startsWith("-UNBLOCKED");
+        }
+    }
+
+    private static void blockInRead(EmbeddedRedis redis, RespClient reader, ClusterNode node) {
+        reader.send(Stream.of("XREAD", "BLOCK", "0", "STREAMS", "news", "$")
+                .map(Bytes::latin1)
+                .toArray(byte[][]::new));
+        redis.await().until("it waits", () -> String.valueOf(node.execute("INFO", "clients"))
+                .contains("blocked_clients:1"));
     }
 
     private static RespClient client(int port) throws IOException {

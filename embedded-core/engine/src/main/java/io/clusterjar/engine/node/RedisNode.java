@@ -128,6 +128,7 @@ public final class RedisNode implements RedisInstance {
             parts.cluster.stateMachine().membership().refreshAnnouncement();
             parts.cluster.start();
         }
+        parts.replication.finishReset();
     }
 
     /** Sends the replication stream, then the replies. */

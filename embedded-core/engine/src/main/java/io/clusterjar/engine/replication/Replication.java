@@ -82,6 +82,7 @@ public final class Replication
     private @Nullable ReplicationGuard guard;
     private final List<Function<EngineCall, @Nullable CallOutcome>> machineRequests = new ArrayList<>();
     private boolean started;
+    private @Nullable Address masterBeforeReset;
     private String getAckArgument = "*";
     private boolean acksRequested;
     private boolean pingRequested;
@@ -445,6 +446,9 @@ public final class Replication
             guard.onRoleChanged();
         }
         execution.pauses().end(Pauses.Purpose.MIGRATE); // the keys now belong to the master
+        if (master.equals(masterBeforeReset)) {
+            return; // for its blocked clients, the role has not changed
+        }
         if (!config.profile().has(ClusterFeature.BLOCKED_CLIENT_REDIRECTS)) {
             blockedClients.onRoleChanged();
         } else if (!env.clusterEnabled()) { // in a cluster, the cron redirects them by slot
@@ -475,6 +479,7 @@ public final class Replication
 
     /** Resets to a master with no replicas, no backlog and a new replication ID. */
     public void reset() {
+        masterBeforeReset = master();
         stop();
         failover.abort("The node was reset");
         replicaRole.unsetMaster();
@@ -484,6 +489,11 @@ public final class Replication
         replState.regenerateId();
         replState.closeBacklog();
         backlogExpiry.restart();
+    }
+
+    /** Ends a {@link #reset}, if any, when the node has its initial role again. */
+    public void finishReset() {
+        masterBeforeReset = null;
     }
 
     /**
