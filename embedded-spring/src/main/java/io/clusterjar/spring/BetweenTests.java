@@ -22,7 +22,7 @@ import io.clusterjar.RedisDeployment;
  *   <li><b>Jedis:</b> Discards idle connections, and reloads the slots or the master. A single {@code Jedis}
  *       reconnects.
  *   <li><b>Redisson:</b> Scans the topology at once. The cleanup waits until it has reconnected, which can take
- *       seconds.
+ *       seconds. It also waits up to ten seconds until Redisson gives up a poll that it has lost in the fault.
  *   <li><b>{@code RedisMessageListenerContainer}:</b> Is subscribed. With Jedis, the cleanup waits for its
  *       {@code recoveryInterval}, 5s by default.
  *   <li><b>{@code StreamMessageListenerContainer}, or a {@code Subscription} bean:</b> Ends the current polls, and
@@ -35,6 +35,11 @@ import io.clusterjar.RedisDeployment;
  * <p>A failover, a slot move, {@code CLIENT KILL}, {@code CLIENT PAUSE} or a blocked pop that Lettuce has given up counts
  * as a fault here. After other tests, the connections stay as they are. No setting of a client changes, so within a test
  * it behaves as in production.
+ *
+ * <p>Every cleanup ends the last poll of a stream listener that the application has cancelled, removed or stopped. Other
+ * polls of that stream time out with it. A listener that fails in the test that added it is not restarted. If an error
+ * handler throws after a failed read, the listener's thread ends as in Spring, but its executor gets the exception as
+ * the cause of an {@code ExecutionException}.
  *
  * <p>The faults of earlier tests are also removed before {@code @BeforeAll} methods, and before Spring Boot 4 restarts
  * the beans of a cached context. They are still active in {@code @AfterEach} and {@code @AfterAll}.

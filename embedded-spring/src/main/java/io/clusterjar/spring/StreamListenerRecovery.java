@@ -65,6 +65,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         this.bean = new Reflected(bean);
         this.deployment = deployment;
         this.allListeners = allListeners;
+        StreamPolls.runIfSupported(() -> StreamPolls.of(new Reflected(bean)));
     }
 
     /** Spring 7 stops the beans of a cached context while a test class with another context runs. */
@@ -89,6 +90,17 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
                 listener.setFailed(true); // Nothing has recorded why it was cancelled.
             }
         }
+        if (!afterFault && !contextPaused) {
+            endLastPolls(); // Before they can take initial data, or fail because their group is deleted.
+        }
+    }
+
+    private void endLastPolls() {
+        List<StreamListenerTask> polling = StreamPolls.of(bean).stream()
+                .flatMap(polls -> polls.takeCancelled().stream())
+                .filter(it -> (known == null ? it.task().isActive() : it.isReading()) && isLocal(it))
+                .toList();
+        LastPolls.end(polling, deployment);
     }
 
     /** The first cleanup can delete a group. On real servers, a reader sees every cleanup delete its stream. */
@@ -132,6 +144,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         if (afterPause) {
             markSkipped(all);
         }
+        endLastPolls();
         List<StreamListenerTask> local = all.stream().filter(this::isLocal).toList();
         all.forEach(it -> it.onCleanup(local.contains(it) ? nowMs() : Long.MAX_VALUE));
         List<StreamListenerTask> pending = new ArrayList<>(all);

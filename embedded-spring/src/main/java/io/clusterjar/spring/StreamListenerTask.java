@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,7 +85,7 @@ final class StreamListenerTask {
 
     /** Returns the listeners, which from now on distinguish a cancellation by an error from one by the application. */
     static List<StreamListenerTask> watch(Reflected owner) {
-        of(owner).stream().findFirst().ifPresent(it -> StreamPolls.install(it.container()));
+        StreamPolls.of(owner).ifPresent(StreamPolls::intercept);
         List<StreamListenerTask> listeners = of(owner);
         listeners.forEach(it -> it.watched = true);
         return listeners;
@@ -92,7 +93,11 @@ final class StreamListenerTask {
 
     /** Returns all listeners of a container, or of a subscription's container. */
     static Stream<StreamListenerTask> withSiblings(Reflected owner) {
-        return of(owner.isA("TaskSubscription") ? of(owner).get(0).container() : owner).stream();
+        return of(containerOf(owner)).stream();
+    }
+
+    static Reflected containerOf(Reflected owner) {
+        return owner.isA("TaskSubscription") ? of(owner).get(0).container() : owner;
     }
 
     Task task() {
@@ -151,7 +156,7 @@ final class StreamListenerTask {
         try {
             entries = polls.connected(this::readEntries);
         } catch (RuntimeException e) {
-            handleError(e);
+            handleReadError(e);
             return;
         }
         for (ByteRecord entry : entries) {
@@ -165,6 +170,20 @@ final class StreamListenerTask {
                 }
             }
         }
+    }
+
+    /** If the error handler throws, the thread ends. Spring would pass an unchecked exception to the handler again. */
+    private void handleReadError(RuntimeException thrown) {
+        try {
+            handleError(thrown);
+        } catch (RuntimeException e) {
+            throwUndeclared(new ExecutionException(e));
+        }
+    }
+
+    @SuppressWarnings("unchecked") // The caller infers RuntimeException.
+    private static <T extends Exception> void throwUndeclared(Exception checked) throws T {
+        throw (T) checked;
     }
 
     /** Returns true if the error has cancelled the task. */
@@ -182,7 +201,7 @@ final class StreamListenerTask {
 
     private List<ByteRecord> readEntries() {
         try {
-            List<ByteRecord> entries = cancelIfReplaced() ? List.of() : read.apply(beginRead());
+            List<ByteRecord> entries = !cancelIfReplaced() && beginRead() ? read.apply(offset()) : List.of();
             // A group has delivered its entries to no other listener.
             return cancelIfReplaced() && consumer().isEmpty() ? List.of() : entries;
         } catch (RuntimeException e) {
@@ -203,13 +222,17 @@ final class StreamListenerTask {
         return isReplaced;
     }
 
-    private synchronized ReadOffset beginRead() {
+    /** Returns false if the task is cancelled, so that no read begins after a cleanup has found none. */
+    private synchronized boolean beginRead() {
+        if (isCancelled()) {
+            return false;
+        }
         reader = Thread.currentThread();
-        failed = failed && isCancelled(); // The application or Spring can restart a task too.
+        failed = false; // The application or Spring can restart a task too.
         if (reads.getAndIncrement() == 0 && isAheadOf(cleanupAtMs)) {
             field("pollState").call("updateReadOffset", (cleanupAtMs - 1) + "-" + Long.MAX_VALUE);
         }
-        return offset();
+        return true;
     }
 
     /** Counts reads and errors from now on. The next read skips no entry that is added from the given time. */

@@ -7,6 +7,7 @@ import java.util.AbstractList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -23,13 +24,15 @@ import org.springframework.util.ReflectionUtils;
  * The connection factory of a stream container's private template, which passes each poll to its {@link
  * StreamListenerTask}. All other collaborators of a task are in final fields, and JDK 26 warns about a write to those.
  *
- * <p>A task first gets a placeholder for a connection, because only the arguments of its read identify it. {@link
- * StreamListenerTask#poll} then repeats the read with a real connection. Thread-safe.
+ * <p>Until the first cleanup, it only records the tasks, because a container forgets a removed one during its last poll.
+ * From then on, a task first gets a placeholder for a connection, because only the arguments of its read identify it.
+ * {@link StreamListenerTask#poll} then repeats the read with a real connection. Thread-safe.
  */
 final class StreamPolls implements RedisConnectionFactory {
     private final Reflected container;
     private final RedisConnectionFactory factory;
     private final Map<Task, StreamListenerTask> listeners = new LinkedHashMap<>();
+    private volatile boolean intercepts;
 
     @SuppressWarnings("ThreadLocalUsage") // It has a value only during a read.
     private final ThreadLocal<Boolean> connects = new ThreadLocal<>();
@@ -39,16 +42,32 @@ final class StreamPolls implements RedisConnectionFactory {
         factory = factoryOf(container);
     }
 
-    /** Intercepts the next polls of a container, and forgets its removed listeners. Idempotent. */
-    static void install(Reflected container) {
-        if (templateOf(container).getConnectionFactory() instanceof StreamPolls polls) {
-            polls.forgetRemoved();
-        } else {
-            new StreamPolls(container).intercept();
+    /** Returns the polls of a container, or of a subscription's container, and records its tasks from now on. */
+    static Optional<StreamPolls> of(Reflected owner) {
+        Reflected container = StreamListenerTask.containerOf(owner);
+        if (!container.isA("DefaultStreamMessageListenerContainer")) {
+            return Optional.empty();
+        }
+        if (templateOf(container).getConnectionFactory() instanceof StreamPolls installed) {
+            return Optional.of(installed);
+        }
+        StreamPolls polls = new StreamPolls(container);
+        templateOf(container).setConnectionFactory(polls);
+        polls.recordTasks();
+        return Optional.of(polls);
+    }
+
+    /** Returns false if a step outside a cleanup needs a field that Spring Data lacks. The cleanup warns about it. */
+    static boolean runIfSupported(Runnable step) {
+        try {
+            step.run();
+            return true;
+        } catch (IllegalStateException | ClassCastException e) {
+            return false;
         }
     }
 
-    /** Returns the listener of a task. It is always the same object once the container's polls are intercepted. */
+    /** Returns the listener of a task. It is always the same object once the container's tasks are recorded. */
     static StreamListenerTask listenerOf(Task task) {
         StreamListenerTask created = new StreamListenerTask(task);
         return templateOf(created.container()).getConnectionFactory() instanceof StreamPolls polls
@@ -66,18 +85,34 @@ final class StreamPolls implements RedisConnectionFactory {
         return container.field("template").as(RedisTemplate.class);
     }
 
-    private synchronized void intercept() {
-        templateOf(container).setConnectionFactory(this);
-        StreamListenerTask.tasksOf(container).forEach(task -> register(task).onIntercept());
+    /** Intercepts the next polls. Idempotent. */
+    synchronized void intercept() {
+        if (!intercepts) {
+            intercepts = true;
+            StreamListenerTask.tasksOf(container).forEach(task -> register(task).onIntercept());
+        }
     }
 
     private synchronized StreamListenerTask register(Task task) {
         return listeners.computeIfAbsent(task, StreamListenerTask::new);
     }
 
-    private synchronized void forgetRemoved() {
+    private synchronized void recordTasks() {
         List<Task> current = StreamListenerTask.tasksOf(container);
+        current.forEach(this::register);
         listeners.keySet().removeIf(task -> !task.isActive() && !current.contains(task));
+    }
+
+    /** Returns the cancelled listeners, and forgets those that the application has removed. */
+    synchronized List<StreamListenerTask> takeCancelled() {
+        List<Task> current = StreamListenerTask.tasksOf(container);
+        // Spring does not cancel a task that is removed before its thread has started.
+        listeners.keySet().stream().filter(task -> !current.contains(task)).forEach(Task::cancel);
+        List<StreamListenerTask> cancelled = listeners.values().stream()
+                .filter(StreamListenerTask::isCancelled)
+                .toList();
+        listeners.keySet().retainAll(current);
+        return cancelled;
     }
 
     /** Runs a read of the container's template with a real connection. */
@@ -92,7 +127,7 @@ final class StreamPolls implements RedisConnectionFactory {
 
     @Override
     public RedisConnection getConnection() {
-        if (connects.get() != null) {
+        if (connects.get() != null || !runIfSupported(this::recordTasks) || !intercepts) {
             return factory.getConnection();
         }
         return (RedisConnection) Proxy.newProxyInstance(
@@ -110,7 +145,12 @@ final class StreamPolls implements RedisConnectionFactory {
     }
 
     private @Nullable Object onRead(Method method, Object[] arguments) {
-        List<StreamListenerTask> readers = readersOf(((StreamOffset<?>[]) arguments[arguments.length - 1])[0]);
+        StreamOffset<?> stream = ((StreamOffset<?>[]) arguments[arguments.length - 1])[0];
+        List<StreamListenerTask> readers = readersOf(stream);
+        if (readers.isEmpty() && !hasListenerOf(stream)) {
+            Thread.currentThread().interrupt(); // Ends a task that was removed before its first poll.
+            return List.of();
+        }
         return switch (readers.size()) {
             case 0 -> forward(method, arguments);
             case 1 -> new DeferredPoll(readers.get(0));
@@ -126,6 +166,11 @@ final class StreamPolls implements RedisConnectionFactory {
             readers.forEach(it -> it.copyOffset(stream.getOffset()));
         }
         return readers;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each task serializes its key once.
+    private synchronized boolean hasListenerOf(StreamOffset<?> stream) {
+        return listeners.values().stream().anyMatch(it -> it.key() == stream.getKey());
     }
 
     private @Nullable Object forward(Method method, Object[] arguments) {

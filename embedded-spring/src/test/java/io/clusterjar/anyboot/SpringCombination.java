@@ -139,7 +139,7 @@ record SpringCombination(
         return all;
     }
 
-    private Case newInstance() {
+    Case newInstance() {
         boolean resets = cleanup == BetweenTests.RESET;
         return switch (topology) {
             case STANDALONE -> resets ? new StandaloneReset() : new StandaloneEmpty();
@@ -200,12 +200,12 @@ record SpringCombination(
         return new Client(values::get, values::set, features);
     }
 
-    private void configure(GenericApplicationContext context, BlockingQueue<String> received) {
+    void configureClient(GenericApplicationContext context, String timeout) {
         String type = library.name().startsWith("JEDIS") ? "jedis" : "lettuce";
         TestPropertyValues.of(Stream.of(
                                 "client-type=" + type,
                                 type + ".pool.enabled=" + library.name().endsWith("POOL"),
-                                "timeout=4s",
+                                "timeout=" + timeout,
                                 "lettuce.shutdown-timeout=1ms",
                                 "lettuce.cluster.refresh.period=5s")
                         .map(property -> Application.PREFIX + property))
@@ -226,6 +226,10 @@ record SpringCombination(
                     LettuceClientConfigurationBuilder.class,
                     builder -> builder.readFrom(ReadFrom.REPLICA_PREFERRED));
         }
+    }
+
+    private void configure(GenericApplicationContext context, BlockingQueue<String> received) {
+        configureClient(context, "4s");
         context.registerBean("news", RedisMessageListenerContainer.class, () -> {
             var container = new RedisMessageListenerContainer();
             container.setConnectionFactory(context.getBean(RedisConnectionFactory.class));
@@ -243,7 +247,7 @@ record SpringCombination(
         }
         if (busy && hasStreamListener()) {
             context.registerBean(BusyApplication.class);
-            context.registerBean(SecondServer.class, type.equals("jedis"));
+            context.registerBean(SecondServer.class, library.name().startsWith("JEDIS"));
         }
     }
 

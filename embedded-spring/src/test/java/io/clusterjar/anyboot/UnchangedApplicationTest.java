@@ -179,6 +179,26 @@ class UnchangedApplicationTest {
     }
 
     @Test
+    void shouldEndAListenerWhenItIsRemovedBeforeItsThreadStarts() throws Exception {
+        BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+        start(context -> context.registerBean(StreamMessageListenerContainer.class, () -> {
+            var options = StreamMessageListenerContainerOptions.builder().executor(tasks::add);
+            container = StreamMessageListenerContainer.create(factory, options.build());
+            container.start();
+            return container;
+        }));
+        container.remove(listen());
+        cleanUp();
+        redis.node(0).execute("XADD", "orders", "*", "item", "book");
+
+        Thread late = new Thread(tasks.remove());
+        late.start();
+
+        redis.await().until("it has ended or has read", () -> !late.isAlive() || !received.isEmpty());
+        assertThat(received).isEmpty();
+    }
+
+    @Test
     void shouldWriteNoFinalFieldWhenItRecoversAListener() throws Exception {
         startWithListener().getAutowireCapableBeanFactory().initializeBean(container, "container");
         Object task = ReflectionTestUtils.getField(listen(), "task");
