@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.support.Context;
+import io.clusterjar.testing.FreePorts;
 import io.clusterjar.testing.ReleasedSurface;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,11 +21,13 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import redis.clients.jedis.Jedis;
 
 /** The released commands of {@code clusterjar.jar} keep their options, exit codes and {@code --json} output. */
 class ReleasedCommandLineTest {
     private static final Path OPTIONS = Path.of("src/test/resources/released-options.txt");
     private static final Path OUTPUT = Path.of("src/test/resources/released-json-output.txt");
+    private static final Path EDGE_OUTPUT = Path.of("src/test/resources/released-edge-json-output.txt");
 
     /** The objects and arrays whose contents depend on the timing of a run. */
     private static final List<String> VARYING =
@@ -129,6 +132,39 @@ class ReleasedCommandLineTest {
         current.assertMatches(OUTPUT);
     }
 
+    @Test
+    void shouldKeepTheReleasedExitCodesAndJsonFieldsOfEdgeCommands() throws Exception {
+        int port = FreePorts.consecutive(2);
+        String address = "127.0.0.1:" + port;
+        String second = "127.0.0.1:" + (port + 1);
+        String member = "--member=" + address;
+        String file = home.resolve("backup.rdb").toString();
+        try (Invocation edge = run(
+                "edge --replicas 0 --port " + port + " --peers " + address, "--directory=" + home.resolve("data"))) {
+            edge.awaitOutput("all masters and replicas are in place").awaitOutput("the cluster is up");
+            try (Jedis jedis = new Jedis("127.0.0.1", port, 60_000)) {
+                jedis.set("price", "5");
+            }
+            addRun(0, "edge status --json", member);
+            addRun(0, "edge backup --json", member, file);
+            addRun(0, "edge backup --portable --json", member, file + ".portable");
+            addRun(1, "edge restore --json", member, file);
+            addRun(0, "edge restore --replace --json", member, file);
+            try (Invocation joining = run(
+                    "edge --replicas 0 --port " + (port + 1),
+                    "--peers=" + address + "," + second,
+                    "--directory=" + home.resolve("second"))) {
+                joining.awaitOutput("the cluster is up"); // it has no slots, so the removal is quick
+                addRun(0, "edge remove-machine --json", member, second);
+            }
+        }
+        addRun(1, "edge status --json", member);
+        addRun(1, "edge backup --json", member, file);
+        addRun(1, "edge remove-machine --json", member, second);
+
+        current.assertMatches(EDGE_OUTPUT);
+    }
+
     private void addCommand(CommandSpec command) {
         String name = command.qualifiedName();
         current.add(name, command.aliases());
@@ -174,8 +210,10 @@ class ReleasedCommandLineTest {
                 .as("exit code of '%s': %s", line, invocation.err())
                 .isEqualTo(exitCode);
         if (line.contains("--json")) {
+            String[] words = line.split(" ");
+            String command = words[0].equals("edge") ? "edge " + words[1] : words[0];
             for (String json : invocation.out().lines().toList()) {
-                addValue(line.split(" ")[0] + " $", Json.parse(json));
+                addValue(command + " $", Json.parse(json));
             }
         }
     }
