@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.backup;
 
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.machine.CountingMemory;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.monitor.SyncRecord;
 import io.clusterjar.engine.config.ServerConfig;
@@ -22,7 +23,7 @@ record ReplacedEvents(long count, Path aside, @Nullable String failure) {
             return new ReplacedEvents(0, aside, null);
         }
         try (FileDisk disk = new FileDisk(node)) {
-            return new ReplacedEvents(EventKeys.countStored(disk, config), aside, null);
+            return new ReplacedEvents(EventKeys.countStored(disk, config, CountingMemory.ofFreeHeap()), aside, null);
         } catch (RuntimeException | OutOfMemoryError e) { // damage is a usual reason for a restore
             return new ReplacedEvents(0, aside, String.valueOf(e.getMessage()));
         }

@@ -44,6 +44,13 @@ public final class MachineLauncher {
         return CertificateRenewal.addTo(Machine.owning(settings, spec.start()));
     }
 
+    /** Returns the configuration of a standalone node, without starting it. */
+    public static ServerConfig configOf(MachineSettings settings) {
+        ProductionConfig production = new ProductionConfig(settings);
+        var unused = configure(EmbeddedRedis.builder(), settings, production).spec();
+        return production.config();
+    }
+
     /** Applies the settings and the production defaults. No system property affects the result. */
     public static <B extends DeploymentBuilder<B>> B configure(B builder, MachineSettings settings) {
         return configure(builder, settings, new ProductionConfig(settings));

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class EventQueue implements AutoCloseable {
-    private static final String EVENTS = "events";
+    static final String EVENTS = "events";
     private static final String STATE = "outbox:state";
     private static final String SENDERS = "outbox:senders";
     private static final String CENTRAL_NODES = "central-nodes";

@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.internal.machine.CountingMemory;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
 import io.clusterjar.edge.internal.machine.MachineSettings;
@@ -8,9 +9,10 @@ import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.edge.internal.monitor.OutboxCount;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
+import io.clusterjar.engine.site.events.EventKeys;
+import io.clusterjar.runtime.os.FileDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /** The queue that an earlier start has left in the directory of a machine without an outbox. */
 public final class UnusedQueue {
@@ -40,10 +42,11 @@ public final class UnusedQueue {
         }
     }
 
-    /** Loads the queue into a node that refuses damaged files, and so leaves them in place. */
+    /** Reads the files without a node, because the queue may exceed the heap. */
     private static long count(MachineSettings settings) {
-        try (Machine storage = MachineLauncher.start(settings, config -> {})) {
-            return (Long) Objects.requireNonNull(storage.nodeHandles().get(0).execute("XLEN", "events"));
+        try (FileDisk disk = new FileDisk(settings.directory().resolve(OutboxStorage.NODE))) {
+            return EventKeys.countStored(
+                    EventQueue.EVENTS, disk, MachineLauncher.configOf(settings), CountingMemory.ofFreeHeap());
         }
     }
 

@@ -152,6 +152,11 @@ final class AofFileCheck implements AutoCloseable {
         return synced || validBytes == 0;
     }
 
+    CorruptAofException damage(String path) {
+        return new CorruptAofException("The append only file " + path + " is damaged at byte " + validBytes
+                + ": data that had been fsynced is missing or has a wrong checksum");
+    }
+
     /** Returns true if another server has appended commands without checksums to the valid part. */
     boolean hasForeignTail() {
         return foreign;

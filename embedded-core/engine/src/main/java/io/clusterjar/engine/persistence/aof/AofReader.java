@@ -28,6 +28,7 @@ final class AofReader {
     private int start; // start of the current command
     private int at;
     private int end;
+    private long endOffset = Long.MAX_VALUE;
     private boolean malformed;
     private boolean truncated;
     private String lastAnnotation = "";
@@ -47,6 +48,12 @@ final class AofReader {
         end = readAhead.length;
         buffer = new byte[Math.max(readAhead.length, (int) Math.min(BUFFER_BYTES, Math.max(64, source.lengthBytes())))];
         System.arraycopy(readAhead, 0, buffer, 0, end);
+    }
+
+    /** Ignores the file from an offset on. Call this before the first command. */
+    AofReader endingAt(long offset) {
+        endOffset = offset;
+        return this;
     }
 
     /** Returns the file offset after the last command. */
@@ -167,7 +174,7 @@ final class AofReader {
     }
 
     private long remainingBytes() {
-        return source.lengthBytes() - offset();
+        return Math.min(source.lengthBytes(), endOffset) - offset();
     }
 
     /** Buffers {@code count} more bytes. Returns false if the file is too short. */
@@ -180,7 +187,7 @@ final class AofReader {
         }
         ensureCapacity(count);
         while (end - at < count) {
-            int more = source.read(buffer, end, buffer.length - end);
+            int more = source.read(buffer, end, (int) Math.min(buffer.length - end, endOffset - base - end));
             if (more <= 0) {
                 return false; // the file is shorter than its reported length
             }

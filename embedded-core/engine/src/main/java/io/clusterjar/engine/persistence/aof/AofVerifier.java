@@ -68,8 +68,7 @@ final class AofVerifier implements AutoCloseable {
             acceptUnchecked(part);
             return true;
         } else if (check.isDamaged() || (!complete && remaining.size() > 1)) {
-            throw new CorruptAofException("The append only file " + files.path(part) + " is damaged at byte "
-                    + check.validBytes() + ": data that had been fsynced is missing or has a wrong checksum");
+            throw check.damage(files.path(part));
         }
         stamp = check.stamp();
         cut(part, check.validBytes());

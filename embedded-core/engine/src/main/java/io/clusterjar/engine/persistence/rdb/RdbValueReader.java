@@ -110,6 +110,26 @@ public final class RdbValueReader {
         return nodes;
     }
 
+    long countElements(int type) {
+        long elements = 0;
+        switch (RdbLayout.of(in, type)) {
+            case PACKED_LIST -> elements = pack(type).count();
+            case LIST -> {
+                for (int left = in.count(); left > 0; left--) {
+                    if (type == RdbType.LIST) {
+                        in.skipString();
+                        elements++;
+                    } else {
+                        elements += listNode(type).count();
+                    }
+                }
+            }
+            case STREAM -> elements = RdbValueScanner.streamLength(in, type);
+            default -> RdbValueScanner.scan(in, type);
+        }
+        return elements;
+    }
+
     /** Reads one node of a quicklist. */
     Listpack listNode(int type) {
         int container = type == RdbType.LIST_QUICKLIST_2 ? in.count() : RdbType.CONTAINER_PACKED;

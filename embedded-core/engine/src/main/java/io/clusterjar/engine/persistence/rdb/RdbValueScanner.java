@@ -45,6 +45,13 @@ final class RdbValueScanner {
         return new Extent(offset, tailOffset, in.offset(), sizeBytes, scanner.wholeBytes);
     }
 
+    /** Consumes a stream, and returns the number of its entries. */
+    static long streamLength(RdbInput in, int type) {
+        RdbValueScanner scanner = new RdbValueScanner(in, type);
+        scanner.bodyReader().run();
+        return scanner.streamTail();
+    }
+
     private Runnable bodyReader() {
         return switch (RdbLayout.of(in, type)) {
             case STRING -> this::string;
@@ -138,15 +145,17 @@ final class RdbValueScanner {
         }
     }
 
-    /** Follows {@link RdbStreamReader}. */
-    private void streamTail() {
-        lengths(RdbStreamReader.counterCount(type));
+    /** Follows {@link RdbStreamReader}, and returns the number of entries. */
+    private long streamTail() {
+        long entries = in.length();
+        lengths(RdbStreamReader.counterCount(type) - 1);
         repeat(in.count(), this::group);
         if (type >= RdbType.STREAM_LISTPACKS_4) {
             lengths(2);
             repeat(in.count(), this::producer);
             lengths(2);
         }
+        return entries;
     }
 
     private void group() {

@@ -19,6 +19,11 @@ public record UnreadEntry(RdbInput in, int database, byte[] key, int type, long 
         return RdbValueReader.read(in, type, limits);
     }
 
+    /** Consumes the value, and returns the length of a list or a stream, or else 0. It keeps one listpack at most. */
+    public long countElements(EncodingLimits limits) {
+        return new RdbValueReader(in, limits).countElements(type);
+    }
+
     /** Returns true if the bytes of the value have the same meaning in another dialect. */
     public boolean isValidIn(RdbDialect dialect) {
         return type <= RdbType.STREAM_LISTPACKS_2 || dialect.includes(in.dialect());

@@ -9,8 +9,9 @@ import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.FollowUp;
-import io.clusterjar.engine.persistence.aof.AofListLength;
+import io.clusterjar.engine.persistence.aof.AofQueueLength;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.slot.SlotSet;
@@ -86,8 +87,13 @@ public final class EventKeys implements FollowUp.Source {
     }
 
     /** Counts the events in the AOF of a stopped machine without peers, or throws what a load would throw. */
-    public static long countStored(Disk disk, ServerConfig config) {
-        return AofListLength.of(FIRST_KEY, disk, config);
+    public static long countStored(Disk disk, ServerConfig config, Memory memory) {
+        return countStored(FIRST_KEY, disk, config, memory);
+    }
+
+    /** Counts the events in one list or stream of a stopped node, or throws what a load would throw. */
+    public static long countStored(String key, Disk disk, ServerConfig config, Memory memory) {
+        return AofQueueLength.of(key, disk, config, memory);
     }
 
     @Override
