@@ -29,6 +29,7 @@ final class Handover {
         for (ClusterNodesEntry master : mastersOn(seen, from)) {
             List<ClusterNodesEntry> reachable = seen.replicasOf(master.id()).stream()
                     .filter(replica -> seen.report(replica.id()) != null)
+                    .filter(replica -> !SpareMachines.of(seen).contains(seen.machineOf(replica)))
                     .filter(replica -> accepts(seen.machines().get(seen.machineOf(replica)), from))
                     .toList();
             Optional<NodeReport> successor = reachable.stream()

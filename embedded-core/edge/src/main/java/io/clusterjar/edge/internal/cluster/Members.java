@@ -96,7 +96,8 @@ final class Members {
             int machine = seen.machineOf(replica.self());
             if (replica.status() != null
                     && seen.canBePromoted(replica.self())
-                    && present.stream().noneMatch(other -> seen.machineOf(other.self()) == machine)) {
+                    && present.stream().noneMatch(other -> seen.machineOf(other.self()) == machine)
+                    && !SpareMachines.of(seen).contains(machine)) {
                 present.add(replica);
             }
         }

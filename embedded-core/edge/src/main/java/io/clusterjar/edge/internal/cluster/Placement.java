@@ -33,6 +33,7 @@ final class Placement {
     /** The machine that is being removed, whose copies do not count, or -1. */
     private final int leaving;
 
+    private final Set<Integer> spareMachines;
     private final List<Shard> shards = new ArrayList<>();
 
     /** A master and its replicas. {@code machines} has the machine of each copy, including planned ones. */
@@ -50,10 +51,12 @@ final class Placement {
         this.seen = seen;
         copies = 1 + replicas;
         leaving = ResizeGoal.leavingMachine(seen);
+        spareMachines = SpareMachines.of(seen);
         for (ClusterNodesEntry master : seen.owners()) {
             List<ClusterNodesEntry> followers = seen.replicasOf(master.id()).stream()
                     .filter(replica ->
                             seen.machineOf(replica) >= 0 || seen.isAbsent(replica) || !replica.hasFlag("fail"))
+                    .filter(replica -> !spareMachines.contains(seen.machineOf(replica)))
                     .toList();
             List<Integer> machines = new ArrayList<>(List.of(seen.machineOf(master)));
             followers.forEach(replica -> machines.add(seen.machineOf(replica)));
@@ -212,6 +215,10 @@ final class Placement {
         return null;
     }
 
+    private boolean acceptsCopies(int machine) {
+        return machine != leaving && !spareMachines.contains(machine);
+    }
+
     private boolean lacksCopy(Shard shard) {
         return shard.machines().stream().filter(machine -> machine < 0).count()
                         + shard.machines().stream()
@@ -236,7 +243,7 @@ final class Placement {
                 int machine = (shard.masterMachine() + distance) % count;
                 if (seen.report(shard.master().id()) != null
                         && lacksCopy(shard)
-                        && machine != leaving
+                        && acceptsCopies(machine)
                         && !shard.machines().contains(machine)
                         && !free.get(machine).isEmpty()) {
                     shard.machines().add(machine);
@@ -286,7 +293,7 @@ final class Placement {
 
     /** Returns true if a free node on this machine could become a missing replica. */
     private boolean wouldHelp(int machine) {
-        return machine != leaving
+        return acceptsCopies(machine)
                 && shards.stream()
                         .anyMatch(shard -> lacksCopy(shard) && !shard.machines().contains(machine));
     }
@@ -297,7 +304,7 @@ final class Placement {
             List<NodeReport> free = seen.freeNodes(seen.machines().get(machine));
             for (Shard shard : shards) {
                 if (!free.isEmpty()
-                        && machine != leaving
+                        && acceptsCopies(machine)
                         && !shard.machines().contains(machine)
                         && shard.replicas().stream().anyMatch(replica -> wouldHelp(seen.machineOf(replica)))) {
                     return Optional.of(replicate(free.get(0), shard));
@@ -355,7 +362,7 @@ final class Placement {
     }
 
     /** The new node ID keeps the node from standing for election with the data of its former shard. */
-    private static Step release(NodeReport replica) {
+    static Step release(NodeReport replica) {
         return Step.of(replica, "gives up a copy that is no longer needed", Kind.RESET);
     }
 }

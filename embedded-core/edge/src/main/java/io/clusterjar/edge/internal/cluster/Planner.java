@@ -37,6 +37,7 @@ final class Planner {
         Plan plan = Vacancy.plan(seen)
                 .and(layout(seen, replicas))
                 .and(Members.plan(seen, replicas))
+                .and(SpareMachines.plan(seen))
                 .and(Ownership.plan(seen));
         return seen.missing().stream()
                 .filter(MissingPeer::needsOperator)
@@ -145,11 +146,15 @@ final class Planner {
      */
     private static List<Step> meetings(Observation seen, boolean founding) {
         List<Step> steps = new ArrayList<>();
+        // Gossip bans a forgotten ID for a minute, and machines whose peers do not list that node never meet it again.
+        List<NodeReport> forgotten = SpareMachines.forgottenNodes(seen);
+        forgotten.forEach(node -> steps.add(Step.of(node, "", Kind.RESET).after(1)));
         for (NodeReport node : seen.reports()) {
             for (NodeReport other : seen.reports()) {
                 Address at = other.address();
                 ClusterNodesEntry known = node.entry(other.id());
                 if ((founding || other.knowsCluster())
+                        && !forgotten.contains(other)
                         && (known == null || known.hasFlag("noaddr") || hasMoved(known, at))
                         && node.view().stream()
                                 .noneMatch(entry -> entry.hasFlag("handshake")

@@ -120,6 +120,18 @@ record ResizeGoal(
         return atAddress;
     }
 
+    /** Returns the index of the machine, which is that of its address if nothing answers there, or else -1. */
+    int indexIn(Observation seen) {
+        Peer found = find(seen);
+        return seen.machines().stream()
+                .filter(peer -> found != null
+                        ? peer.equals(found)
+                        : peer.address().equals(machine) && seen.reportsOf(peer).isEmpty())
+                .mapToInt(seen.machines()::indexOf)
+                .findFirst()
+                .orElse(-1);
+    }
+
     /** Returns the nodes of the machine that the site still knows, but that did not report. */
     List<ClusterNodesEntry> silentNodes(Observation seen, int nodeCount) {
         List<Address> addresses = Peer.at(machine, nodeCount, Peer.State.ACTIVE).nodes();

@@ -108,8 +108,8 @@ final class Resizer {
             return last;
         }
         int shards = Ownership.servedOwners(seen).size();
-        boolean grows = shards < countMachines(seen)
-                && !seen.freeNodes(Objects.requireNonNull(find(seen, machine))).isEmpty();
+        Peer peer = Objects.requireNonNull(find(seen, machine));
+        boolean grows = shards < countMachines(seen) && (!seen.freeNodes(peer).isEmpty() || isSpare(seen, peer));
         return goal(seen, Kind.ADD, machine, shards + (grows ? 1 : 0), "");
     }
 
@@ -178,6 +178,11 @@ final class Resizer {
             throw new IOException("it is not a machine of this cluster");
         }
         int remaining = countMachines(seen) - (peer == null ? 0 : 1);
+        ResizeGoal last = ResizeGoal.of(seen);
+        Peer removed = last != null && last.kind() == Kind.REMOVED ? last.find(seen) : null;
+        if (removed != null && !removed.equals(peer) && isSpare(seen, removed)) {
+            remaining--;
+        }
         if (remaining <= settings.replicas()) {
             throw new IOException("replicas=" + settings.replicas() + " needs " + settings.nodeCount()
                     + " machines, and " + remaining + " would remain");
@@ -254,6 +259,10 @@ final class Resizer {
                 .filter(peer -> peer.address().equals(machine))
                 .findFirst()
                 .orElse(null);
+    }
+
+    private static boolean isSpare(Observation seen, Peer machine) {
+        return SpareMachines.of(seen).contains(seen.machines().indexOf(machine));
     }
 
     /** Counts the machines that have nodes in the cluster. The peers may still list one that was removed. */
