@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the steps that make every node agree with the {@link SlotRecord}s, and reports an unfinished resize. */
@@ -39,8 +38,10 @@ final class Ownership {
         }
         ownership.masters.forEach(ownership::outbidAbsentOwner);
         ResizeGoal goal = ResizeGoal.of(seen);
-        if (goal != null && !servedOwners(seen).isEmpty()) {
-            ownership.forgetRemovedNodes(goal.kind() == ResizeGoal.Kind.REMOVED ? goal.nodes() : List.of());
+        if (goal != null
+                && goal.kind() == ResizeGoal.Kind.REMOVED
+                && !servedOwners(seen).isEmpty()) {
+            ownership.forgetRemovedNodes(goal);
         }
         if (isQuiet(seen)) {
             ownership.assignUnclaimedSlots();
@@ -198,14 +199,16 @@ final class Ownership {
     }
 
     /** An old disk or a restart brings back the nodes of a removed machine, which would then count as unreachable. */
-    private void forgetRemovedNodes(List<String> removed) {
+    private void forgetRemovedNodes(ResizeGoal removal) {
         List<String> members = masters.stream()
                 .flatMap(master -> Objects.requireNonNull(master.term()).everyMember().stream())
                 .toList();
-        Set<Integer> spare = SpareMachines.of(seen);
+        int machine = removal.indexIn(seen);
+        boolean isSpare = SpareMachines.of(seen).contains(machine);
         for (ClusterNodesEntry gone : seen.members()) {
             String id = Term.memberOf(gone.id());
-            if ((removed.contains(id) || (spare.contains(seen.machineOf(gone)) && seen.isUnreachable(gone)))
+            if ((removal.nodes().contains(id)
+                            || (isSpare && seen.machineOf(gone) == machine && seen.isUnreachable(gone)))
                     && !members.contains(id)
                     && seen.report(gone.id()) == null
                     && !seen.ownsSlots(gone)) {

@@ -180,7 +180,8 @@ final class Resizer {
         int remaining = countMachines(seen) - (peer == null ? 0 : 1);
         ResizeGoal last = ResizeGoal.of(seen);
         Peer removed = last != null && last.kind() == Kind.REMOVED ? last.find(seen) : null;
-        if (removed != null && !removed.equals(peer) && isSpare(seen, removed)) {
+        boolean needsReplacement = nodesOf(seen, machine).isEmpty() && remaining == settings.nodeCount();
+        if (removed != null && !removed.equals(peer) && isSpare(seen, removed) && !needsReplacement) {
             remaining--;
         }
         if (remaining <= settings.replicas()) {

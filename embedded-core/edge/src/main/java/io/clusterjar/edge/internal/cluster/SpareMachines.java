@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /**
  * The machines that a resized site does not need: one that has restarted after its removal, or that has yet to be added.
- * Their nodes join the cluster, so that they can be added. They keep no copy, and are forgotten when they stop.
+ * Their nodes join the cluster, so that they can be added. They keep no copy.
  *
  * <p>A site stores only its latest {@link ResizeGoal}, and a removed machine gets new node IDs. A machine is therefore
  * spare if it has no member of a shard, and the site has one machine for each shard without it.

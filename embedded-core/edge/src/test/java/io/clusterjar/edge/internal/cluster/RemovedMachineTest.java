@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,7 +79,36 @@ class RemovedMachineTest {
         run.start(REMOVED);
         site.run(OBSERVED_MS);
 
-        assertStopsWithoutHarm(grows ? 4 : 3);
+        assertHasNoCopy();
+        remove(REMOVED, true);
+        awaitHealth(grows ? 4 : 3);
+    }
+
+    @Test
+    void shouldRemoveAMachineWhenItHasStoppedWithoutBeingAdded() {
+        form(4, 3, 1);
+        remove(2, false);
+        run.start(3);
+        site.run(OBSERVED_MS);
+        run.crash(3, CrashMode.PROCESS);
+        site.run(OBSERVED_MS);
+
+        site.resize(0, 3, false);
+
+        awaitHealth(2);
+    }
+
+    @Test
+    void shouldUseItWhenADeadMachineIsRemovedFromASiteOfMinimumSize() {
+        form(4, 4, 2);
+        remove(REMOVED, true);
+        run.crash(1, CrashMode.POWER_LOSS);
+        site.start(REMOVED, true);
+        site.run(OBSERVED_MS);
+
+        site.resize(0, 1, false);
+
+        awaitHealth(3);
     }
 
     @ParameterizedTest
@@ -97,17 +127,20 @@ class RemovedMachineTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldAddAMachineWhenTheOthersHaveJustForgottenIt(boolean isListed) {
-        int founders = isListed ? 4 : 3;
-        form(4, founders, 1);
-        remove(founders - 1, false);
+        form(4, isListed ? 4 : 3, 1);
+        if (!isListed) {
+            run.start(3);
+            add(3);
+        }
+        remove(3, false);
         run.start(3);
         site.run(OBSERVED_MS);
-        assertStopsWithoutHarm(founders - 1);
+        assertStopsWithoutHarm(3);
 
         run.start(3);
         add(3);
 
-        awaitHealth(founders);
+        awaitHealth(4);
     }
 
     private void form(int machines, int founders, int replicas) {
@@ -137,8 +170,12 @@ class RemovedMachineTest {
                 .toList();
     }
 
-    private void assertStopsWithoutHarm(int machines) {
+    private void assertHasNoCopy() {
         assertThat(site.nodes(REMOVED)).as(run::describe).allMatch(node -> node.isMaster() && node.keyCount() == 0);
+    }
+
+    private void assertStopsWithoutHarm(int machines) {
+        assertHasNoCopy();
         run.crash(REMOVED, CrashMode.PROCESS);
         awaitHealth(machines);
     }
