@@ -16,9 +16,13 @@ final class LastPolls {
 
     private LastPolls() {}
 
-    /** Times out all polls of the listeners' streams, because a server does not show whose they are. */
-    static void end(List<StreamListenerTask> cancelled, RedisDeployment deployment) {
-        int others = pollsOf(cancelled, deployment).size() - cancelled.size();
+    /**
+     * Times out all polls of the listeners' streams, because a server does not show whose they are.
+     *
+     * @param knownReaders the number of other listeners that read these streams
+     */
+    static void end(List<StreamListenerTask> cancelled, long knownReaders, RedisDeployment deployment) {
+        long others = Math.max(knownReaders, pollsOf(cancelled, deployment).size() - cancelled.size());
         Polling.atMost(END_TIMEOUT, "its cancelled stream listeners have ended", () -> {
             List<StreamListenerTask> active = cancelled.stream()
                     .filter(it -> it.isCancelled() && it.task().isActive())

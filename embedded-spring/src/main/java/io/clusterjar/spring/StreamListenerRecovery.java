@@ -53,6 +53,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
     private volatile @Nullable Lifecycle container;
 
     private volatile long clockBeforeCleanupMs;
+    private volatile boolean hadCancelledRead;
     private volatile boolean contextPaused;
     private volatile boolean containerPaused;
 
@@ -90,6 +91,7 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
                 listener.setFailed(true); // Nothing has recorded why it was cancelled.
             }
         }
+        hadCancelledRead = StreamListenerTask.of(bean).stream().anyMatch(it -> it.isCancelled() && it.isReading());
         if (!afterFault && !contextPaused) {
             endLastPolls(); // Before they can take initial data, or fail because their group is deleted.
         }
@@ -99,20 +101,34 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
         List<StreamListenerTask> polling = StreamPolls.of(bean).stream()
                 .flatMap(polls -> polls.takeCancelled().stream())
                 .filter(it -> (known == null ? it.task().isActive() : it.isReading()) && isLocal(it))
+                .filter(it -> !it.hasFailed())
                 .toList();
-        LastPolls.end(polling, deployment);
+        if (!polling.isEmpty()) {
+            LastPolls.end(polling, countReaders(polling, List.of()), deployment);
+        }
+    }
+
+    /** Counts the listeners of all containers that read one of the same streams, or are {@code aboutToRead} it. */
+    private long countReaders(List<StreamListenerTask> streams, List<StreamListenerTask> aboutToRead) {
+        return Stream.concat(aboutToRead.stream(), allListeners.get().filter(StreamListenerTask::isReading))
+                .distinct()
+                .filter(it -> streams.stream().anyMatch(other -> Arrays.equals(it.key(), other.key())))
+                .filter(it -> !it.isCancelled() && isLocal(it))
+                .count();
     }
 
     /** The first cleanup can delete a group. On real servers, a reader sees every cleanup delete its stream. */
     @Override
     public boolean needsRecovery() {
-        boolean always = known == null || deployment.engine() == NodeEngine.PROCESS;
+        boolean always = known == null || hadCancelledRead || deployment.engine() == NodeEngine.PROCESS;
         return contextPaused
                 || StreamListenerTask.of(bean).stream()
-                        .anyMatch(it -> (always
-                                        || it.hasFailed()
-                                        || (it.isCancelled() ? it.isReading() : it.isAheadOf(nowMs())))
-                                && isLocal(it));
+                        .anyMatch(it ->
+                                (always || it.hasFailed() || (!it.isCancelled() && isInTheFuture(it))) && isLocal(it));
+    }
+
+    private boolean isInTheFuture(StreamListenerTask listener) {
+        return listener.isAheadOf(nowMs()) || (listener.isReadingLatest() && clockBeforeCleanupMs > nowMs());
     }
 
     @Override
@@ -218,12 +234,8 @@ final class StreamListenerRecovery implements RecoverableClient, ApplicationList
     }
 
     /** Includes other readers of the stream, whose polls have ended together with that of the listener. */
-    private static long expectedPolls(StreamListenerTask listener, List<StreamListenerTask> all, int ended) {
-        return Math.max(
-                ended,
-                all.stream()
-                        .filter(it -> !it.isCancelled() && Arrays.equals(it.key(), listener.key()))
-                        .count());
+    private long expectedPolls(StreamListenerTask listener, List<StreamListenerTask> local, int ended) {
+        return Math.max(ended, countReaders(List.of(listener), local));
     }
 
     private static void requireReads(List<StreamListenerTask> listeners) {

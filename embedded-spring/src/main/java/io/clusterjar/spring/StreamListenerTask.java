@@ -302,6 +302,11 @@ final class StreamListenerTask {
         return id.matches() && Long.parseLong(id.group(1)) >= nowMs;
     }
 
+    /** Returns true during a read from {@code $}, for which the server keeps the last ID that the stream had. */
+    boolean isReadingLatest() {
+        return isReading() && offset().equals(ReadOffset.latest());
+    }
+
     /** Returns true if both read the same stream, in the same group or in none. */
     boolean sharesEntriesWith(StreamListenerTask other) {
         return Arrays.equals(key(), other.key())
