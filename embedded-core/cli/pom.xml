@@ -112,6 +112,8 @@
                   <artifact>io.clusterjar:clusterjar-*</artifact>
                   <excludes>
                     <exclude>META-INF/NOTICE</exclude>
+                    <!-- Maven 4.0.0-rc-3 and rc-4 ignore targetPath, and put the notice in the root. -->
+                    <exclude>NOTICE</exclude>
                   </excludes>
                 </filter>
               </filters>
