@@ -6,7 +6,12 @@ updates:
     schedule:
       interval: monthly
     groups:
+      # supported-versions.md names these versions, so this group needs an edit of that page.
+      documented:
+        patterns: ["org.springframework.boot:*", "redis.clients:jedis", "org.redisson:*"]
+        update-types: [minor, patch]
       maven:
+        exclude-patterns: ["org.springframework.boot:*", "redis.clients:jedis", "org.redisson:*"]
         update-types: [minor, patch]
     ignore:
       - dependency-name: "io.clusterjar:*"
