@@ -90,7 +90,6 @@
               <excludeArtifactIds>lucene-analysis-common,lucene-core,commons-codec</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>
