@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ApplicationContext;
@@ -20,6 +21,7 @@ import org.springframework.test.context.TestContextManager;
  * After a cleanup, a stream listener runs exactly if the application wants it to, and an ended one takes no entry. The
  * oracle is the same {@link ListenerScript} without faults, in a container that no cleanup knows.
  */
+@Tag("slow")
 class StreamListenerPropertyTest {
     private static final List<Library> LIBRARIES = List.of(
             Library.LETTUCE_POOL,
@@ -29,7 +31,7 @@ class StreamListenerPropertyTest {
 
     static LongStream seeds() {
         long first = Long.getLong("clusterjar.test.seed", 1);
-        return LongStream.range(first, first + Integer.getInteger("clusterjar.test.seeds", 4));
+        return LongStream.range(first, first + Integer.getInteger("clusterjar.test.seeds", 8));
     }
 
     @ParameterizedTest
