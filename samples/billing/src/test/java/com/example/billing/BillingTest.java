@@ -22,6 +22,11 @@ class BillingTest {
     /** Longer than Lettuce's longest reconnect delay of 30s, after which it still sends buffered commands. */
     private static final Duration CLIENT_RECOVERY = Duration.ofMinutes(1);
 
+    private static final Duration JOB_PERIOD = Duration.ofSeconds(1);
+
+    /** Below a fifth of the period and below 500 ms, so that a seed can move the job into a round of requests. */
+    private static final Duration PAUSE_BESIDE_JOB = Duration.ofMillis(150);
+
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int PRODUCTS = 60;
 
@@ -64,6 +69,15 @@ class BillingTest {
             run.sleep(Duration.ofSeconds(5));
         }
         assertThat(billing.invoices()).as("invoices after the faults").hasSizeGreaterThan(issued.size());
+
+        long endMs = run.nowMs() + JOB_PERIOD.multipliedBy(10).toMillis();
+        while (run.nowMs() < endMs) {
+            assertThat(billing.invoices())
+                    .as("invoice numbers while the job runs")
+                    .doesNotHaveDuplicates()
+                    .isSorted();
+            run.sleep(PAUSE_BESIDE_JOB);
+        }
     }
 
     @SimulatedApplication(
