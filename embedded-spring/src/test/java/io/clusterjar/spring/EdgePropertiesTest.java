@@ -110,8 +110,9 @@ class EdgePropertiesTest {
             MockEnvironment variables = variables(Map.of(option.variable() + (isMap ? "_HZ" : ""), "true"));
 
             for (MockEnvironment environment : List.of(properties, variables)) {
+                var bound = EdgeBinder.bind(environment);
                 assertThat(EdgeOptions.ALL)
-                        .filteredOn(other -> EdgeBinder.bind(environment).has(other.name()))
+                        .filteredOn(other -> bound.has(other.name()))
                         .containsExactly(option);
             }
         }

@@ -34,6 +34,8 @@ class PemTest {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         if (algorithm.equals("EC")) {
             generator.initialize(new ECGenParameterSpec("secp256r1")); // the default curve has changed since Java 17
+        } else if (algorithm.equals("RSA")) {
+            generator.initialize(1024); // the default size takes seconds, and has the same encoding
         }
         return generator.generateKeyPair().getPrivate();
     }

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,10 +23,21 @@ class ReleasedApiTest {
     private static final Path SIGNATURES = Path.of("api");
     private static final String SUFFIX = ".txt";
 
+    private static ApiReader reader;
+
+    @BeforeAll
+    static void openReader() throws IOException {
+        reader = ApiReader.ofClassPath();
+    }
+
+    @AfterAll
+    static void closeReader() throws IOException {
+        reader.close();
+    }
+
     /** Returns the modules that have an API now, and those that had one. */
     static Set<String> modules() throws IOException {
-        try (ApiReader reader = ApiReader.ofClassPath();
-                Stream<Path> files = Files.list(SIGNATURES)) {
+        try (Stream<Path> files = Files.list(SIGNATURES)) {
             Set<String> modules = new TreeSet<>(reader.modulesWithApi());
             files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(SUFFIX))
@@ -36,11 +49,9 @@ class ReleasedApiTest {
     @Test
     void shouldPublishExactlyTheRecordedModules() throws IOException {
         Map<String, String> published = Modules.published(Repository.ROOT);
-        try (ApiReader reader = ApiReader.ofClassPath()) {
-            assertThat(reader.modules())
-                    .as("Every published module must be a dependency of tests/compatibility")
-                    .containsAll(published.keySet());
-        }
+        assertThat(reader.modules())
+                .as("Every published module must be a dependency of tests/compatibility")
+                .containsAll(published.keySet());
         ReleasedSurface current = new ReleasedSurface();
         published.forEach((module, artifact) -> current.add(artifact, module));
 
@@ -52,8 +63,6 @@ class ReleasedApiTest {
     void shouldExportExactlyTheRecordedApi(String module) throws IOException {
         Path file = SIGNATURES.resolve(module + SUFFIX);
 
-        try (ApiReader reader = ApiReader.ofClassPath()) {
-            Baselines.check(file, Api.parse(Baselines.read(file)).differenceTo(reader, module));
-        }
+        Baselines.check(file, Api.parse(Baselines.read(file)).differenceTo(reader, module));
     }
 }
