@@ -42,19 +42,24 @@
   </issueManagement>
 
   <modules>
-    <module>embedded-core</module>
+    <!-- Modules that are ready start in this order. The first two are on the longest chain of dependencies. -->
     <module>embedded-junit5</module>
     <module>embedded-spring</module>
+    <module>embedded-core</module>
     <module>samples</module>
   </modules>
 
   <properties>
     <!-- Time limit for all tests of a module. Raise it for longer randomised runs. -->
     <test.timeout.seconds>3600</test.timeout.seconds>
-    <!-- The number of JVMs that run the test classes of a module. Small modules set 1, which saves a warm-up. -->
-    <test.forks>2</test.forks>
-    <!-- The heap is fixed, because nodes derive their memory limits from it, and its default depends on the machine. -->
-    <test.jvm>-ea -Xmx2g -XX:+UseSerialGC ${test.options}</test.jvm>
+    <!-- The number of JVMs that run the test classes of a module. Each repeats the warm-up, so a module sets 2 only if
+         it runs alone or its tests often wait. The profile "slow" sets 2, unless a module sets 1. -->
+    <test.forks>1</test.forks>
+    <!-- The heap is fixed, because nodes derive their memory limits from it, and its default depends on the machine.
+         MetaspaceSize avoids full collections while classes load. -->
+    <test.jvm>-ea -Xmx2g -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.pages} ${test.options}</test.jvm>
+    <!-- Set by the profile "huge-pages". -->
+    <test.pages/>
     <!-- Further options for every test JVM, such as another java.io.tmpdir, which a JVM reads only at its start. -->
     <test.options/>
     <!-- In short runs, the optimising compiler costs more than it saves. -Dtest turns it on. -->
@@ -407,6 +412,9 @@
             <!-- No add-opens or other flags that users' tests would not have. -->
             <argLine>@{measured} ${test.jvm} ${test.jit}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <systemPropertyVariables>
+              <clusterjar.test.excludedTags>${excludedGroups}</clusterjar.test.excludedTags>
+            </systemPropertyVariables>
             <!-- Many tests provoke warnings. Their output and stack traces are in target/surefire-reports. -->
             <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
             <!-- Prints the failures and totals of a module, but no line per class. -->
@@ -485,6 +493,19 @@
         <module>embedded-core/build/test-summary</module>
       </modules>
     </profile>
+    <!-- Huge pages save about a tenth of the CPU time in a Linux virtual machine. The second option hides the JVM's
+         warning if the kernel has them turned off. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
+      </properties>
+    </profile>
     <!-- README's install command attaches the sources, from which an IDE shows the Javadoc. -->
     <profile>
       <id>sources</id>
@@ -522,6 +543,7 @@
       </modules>
       <properties>
         <excludedGroups/>
+        <test.forks>2</test.forks>
         <test.jit>${test.jit.slow}</test.jit>
       </properties>
     </profile>

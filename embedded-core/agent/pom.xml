@@ -19,6 +19,7 @@
     <module.name>io.clusterjar.agent</module.name>
     <!-- CI overrides this, because the module is on its longest chain. -->
     <test.forks.agent>${test.forks}</test.forks.agent>
+    <test.forks>2</test.forks>
     <!-- Spring Boot 4 tests run on JUnit 6. -->
     <junit.version>6.0.3</junit.version>
     <!-- The previous major version of Lettuce, which uses Netty 4.1. -->

@@ -17,6 +17,7 @@
   <properties>
     <module.name>io.clusterjar.core</module.name>
     <jar.compress>false</jar.compress>
+    <test.forks>2</test.forks>
     <test.jit.slow/>
   </properties>
 

@@ -18,6 +18,7 @@
     <module.name>io.clusterjar.cli</module.name>
     <!-- The tool is a program, so its Javadoc jar contains the manual page instead. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
   <properties>
     <module.name>io.clusterjar.edge</module.name>
     <test.forks.edge>${test.forks}</test.forks.edge>
+    <test.forks>2</test.forks>
     <test.jit.slow/>
   </properties>
 

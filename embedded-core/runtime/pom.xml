@@ -19,6 +19,7 @@
     <jar.compress>false</jar.compress>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <internal-docs.phase>package</internal-docs.phase>
+    <test.forks>2</test.forks>
     <test.jit.slow/>
   </properties>
 
