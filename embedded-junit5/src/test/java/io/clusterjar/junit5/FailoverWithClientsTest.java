@@ -48,6 +48,7 @@ class FailoverWithClientsTest {
         assertThat(jedis.get("k")).isEqualTo("before");
     }
 
+    @Tag("slow")
     @Test
     void shouldRecoverWithLettuceWhenMasterCrashes(
             EmbeddedCluster cluster,

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -59,6 +60,7 @@ class CookbookTest {
             Recipes.lostReply(cluster, jedis);
         }
 
+        @Tag("slow")
         @Test
         void shouldCountOnceWhenTheMasterDiesBeforeReplication(
                 EmbeddedCluster cluster,

@@ -12,6 +12,7 @@ import io.clusterjar.EmbeddedRedisBuilder;
 import io.clusterjar.ExternalData;
 import io.clusterjar.FailureReport;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.testing.Tier;
 import java.lang.reflect.Method;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
@@ -28,7 +29,7 @@ import org.springframework.test.context.TestContextManager;
 class BetweenTestsTest {
     private static final String KEY = "cart:42";
     /** 1,000 take about a minute: {@code -Dclusterjar.test.methods=1000}. */
-    private static final int METHODS = Integer.getInteger("clusterjar.test.methods", 20);
+    private static final int METHODS = Integer.getInteger("clusterjar.test.methods", Tier.select(4, 20));
 
     static IntStream methods() {
         return IntStream.rangeClosed(1, METHODS);

@@ -122,6 +122,7 @@ class LinearizabilityCheckerTest {
     }
 
     /** A model that copied all elements at each step would run out of heap. */
+    @Tag("slow")
     @Test
     void shouldPassWhenAListIsVeryLong() {
         List<Operation> operations = new ArrayList<>();

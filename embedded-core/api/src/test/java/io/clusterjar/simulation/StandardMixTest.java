@@ -5,6 +5,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** Checks all invariants under the standard fault mix. {@code -Dclusterjar.test.seeds=10000} runs more seeds. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 class StandardMixTest {
-    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 6);
+    private static final long SEEDS = Long.getLong("clusterjar.test.seeds", Tier.select(2, 6));
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final int THREADS = 2;
 

@@ -12,6 +12,7 @@ import io.clusterjar.agent.Scenario;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -146,7 +147,7 @@ class TimersTest {
     @ParameterizedTest
     @ValueSource(strings = {"flush", "timer", "quota", "fixed delay"})
     void shouldPassWhenJobsAndRequestsMakeOneCall(String check) {
-        assertThat(failures(check, "none", check.equals("fixed delay") ? 3 : SEEDS))
+        assertThat(failures(check, "none", Tier.select(1, check.equals("fixed delay") ? 3 : SEEDS)))
                 .isEmpty();
     }
 
@@ -155,7 +156,7 @@ class TimersTest {
     void shouldPassWhenDelaysAreOff(String check) {
         System.setProperty(PROPERTY, "false");
 
-        assertThat(failures(check, "job", 3)).isEmpty();
+        assertThat(failures(check, "job", Tier.select(1, 3))).isEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.clusterjar.agent.clients.Deployments;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.testing.Repository;
+import io.clusterjar.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,9 +50,14 @@ class DeterminismTest {
             Files.writeString(file, String.join("\n", lines(stack.simulation(), SEEDS, 1)) + "\n");
         }
 
-        assertThat(lines(stack.simulation(), List.of(2L, 1L), 1))
+        List<Long> seeds = Tier.select(List.of(2L), List.of(2L, 1L));
+        List<String> recorded = Files.readAllLines(file);
+        assertThat(recorded).hasSameSizeAs(SEEDS);
+        assertThat(lines(stack.simulation(), seeds, 1))
                 .as("%s; see the Javadoc of DeterminismTest if the change is intended", file.getFileName())
-                .containsExactlyInAnyOrderElementsOf(Files.readAllLines(file));
+                .containsExactlyInAnyOrderElementsOf(seeds.stream()
+                        .map(seed -> recorded.get(SEEDS.indexOf(seed)))
+                        .toList());
     }
 
     @Tag("slow")

@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.testing.Jdks;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.RespClient;
+import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ class ColdStartTest {
 
     @Test
     void shouldMakeCertificatesOnEveryJdkWithoutAFlagOrAWarning() throws IOException {
-        for (Path home : Jdks.all()) {
+        for (Path home : Tier.select(Jdks.all().subList(0, 1), Jdks.all())) {
             assertThat(run(home, List.of(), "tls")).as("%s", home).isEqualTo("+PONG" + System.lineSeparator());
         }
     }

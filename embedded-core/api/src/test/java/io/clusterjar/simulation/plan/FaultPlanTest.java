@@ -8,6 +8,7 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
 import io.clusterjar.Plane;
 import io.clusterjar.simulation.Simulation;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -281,7 +282,7 @@ class FaultPlanTest {
     void shouldGenerateNoStepAfterTheEnd() {
         Topology topology = new Topology(3, 1, 15_000);
         Duration end = Duration.ofSeconds(30);
-        for (long seed = 0; seed < 500; seed++) {
+        for (long seed = 0; seed < Tier.select(50, 500); seed++) {
             assertThat(FaultMix.standard()
                             .perMinute(60)
                             .plan(seed, topology, end)
@@ -293,7 +294,7 @@ class FaultPlanTest {
     @Test
     void shouldGenerateTheSamePlanWhenTheSeedIsTheSame() {
         Topology topology = new Topology(3, 1, 15_000);
-        for (long seed = 0; seed < 200; seed++) {
+        for (long seed = 0; seed < Tier.select(20, 200); seed++) {
             FaultPlan plan = FaultMix.standard().plan(seed, topology, Duration.ofMinutes(5));
             FaultPlan again = FaultMix.standard().plan(seed, topology, Duration.ofMinutes(5));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.Plane;
+import io.clusterjar.testing.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ class FaultSpecTest {
     void shouldKeepAnyTextWhenAPlanIsPrintedAndParsed() {
         String alphabet = "ab \t\r\n\0\u0085\u2028\"\\u0;,=()#@é\ud83d\ude00";
         Random random = new Random(1);
-        for (int round = 0; round < 2_000; round++) {
+        for (int round = 0; round < Tier.select(200, 2_000); round++) {
             StringBuilder text = new StringBuilder();
             random.ints(random.nextInt(6), 0, alphabet.length()).forEach(index -> text.append(alphabet.charAt(index)));
             Map<String, ?> arguments = round % 2 == 0

@@ -5,13 +5,14 @@ import io.clusterjar.lua.value.Latin1;
 import io.clusterjar.lua.value.LuaNumbers;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
+import io.clusterjar.testing.Tier;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Compares random {@code string} calls with the reference Lua, including errors. */
 class StringLibraryLikeLuaTest {
-    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 20_000);
+    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", Tier.select(2_000, 20_000));
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);
 
     private static final String[] ITEMS = {

@@ -4,6 +4,7 @@ import io.clusterjar.lua.value.JavaFunction;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
+import io.clusterjar.testing.Tier;
 import java.util.List;
 import java.util.Random;
 import java.util.function.DoubleBinaryOperator;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares random {@code table} calls with the reference Lua, including the order of comparisons in a sort. */
 class TableLibraryLikeLuaTest {
-    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 10_000);
+    private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", Tier.select(1_000, 10_000));
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);
     private static final LuaString NIL = LuaString.of("nil");
 

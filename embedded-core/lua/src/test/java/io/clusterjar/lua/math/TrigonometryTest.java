@@ -2,6 +2,7 @@ package io.clusterjar.lua.math;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.testing.Tier;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.SplittableRandom;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares trigonometric functions with 60-digit Taylor series. At most one result in 2,000 may be off by one ULP. */
 class TrigonometryTest {
     private static final MathContext DIGITS = new MathContext(60);
-    private static final int SAMPLES = 2_000;
+    private static final int SAMPLES = Tier.select(200, 2_000);
 
     private static BigDecimal series(double x, int power) {
         BigDecimal square = new BigDecimal(x).pow(2);

@@ -190,7 +190,7 @@ class ConfirmedRepliesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 200})
+    @ValueSource(ints = 1)
     void shouldSlowWritersDownWhenTheyOutrunTheReplicas(int writers) {
         start(true, 3);
         try (Fault unused =
@@ -208,6 +208,14 @@ class ConfirmedRepliesTest {
         }
     }
 
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(ints = 200)
+    void shouldSlowManyWritersDown(int writers) {
+        shouldSlowWritersDownWhenTheyOutrunTheReplicas(writers);
+    }
+
+    @Tag("slow")
     @Test
     void shouldLetAnotherWriterTakeItsTurnDuringABulkLoad() {
         start(true, 3);
@@ -221,6 +229,7 @@ class ConfirmedRepliesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldCloseAndLogWaitingWritersWithoutAMajorityAndRecover() {
         start(true, 3);

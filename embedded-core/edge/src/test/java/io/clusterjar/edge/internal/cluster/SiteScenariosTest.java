@@ -68,6 +68,7 @@ class SiteScenariosTest {
     }
 
     /** The two masters of one machine can flag the third as failed. */
+    @Tag("slow")
     @Test
     void shouldKeepItsPositionWhenANodeStopsBeforeItsAdmission() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
@@ -85,6 +86,7 @@ class SiteScenariosTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldElectTheNewerOfTwoCandidatesWhenTheOlderHasTheLaterBallot() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
@@ -106,6 +108,7 @@ class SiteScenariosTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shouldAcceptPlainWritesBehindABrokenLinkWhenOneMachineHasMostMasters() {
         try (SimulatedSite site = SimulatedSite.formed(3, 1)) {

@@ -44,9 +44,16 @@ class SiteSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {21, 109})
+    @ValueSource(longs = 109)
     void shouldKeepConfirmedWritesWhenACopyLags(long seed) throws InterruptedException {
         requireNone(checkTheme(seed, null));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(longs = 21)
+    void shouldKeepConfirmedWritesWithAnotherSeed(long seed) throws InterruptedException {
+        shouldKeepConfirmedWritesWhenACopyLags(seed);
     }
 
     @Tag("slow")

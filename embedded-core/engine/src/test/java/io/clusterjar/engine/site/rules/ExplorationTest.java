@@ -22,15 +22,20 @@ class ExplorationTest {
     private static final String PROPERTY = "clusterjar.test.bounds";
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                FAILOVER,
-                "writes=1 candidacies=1 links=2 delays=1 snapshots=1",
-                "writes=1 candidacies=2 epochs=2 links=1 changes=1 targets=ab",
-                "writes=1 candidacies=1 links=1 losses=1 changes=1 targets=abd"
-            })
+    @ValueSource(strings = {FAILOVER, "writes=1 candidacies=2 epochs=2 links=1 changes=1 targets=ab"})
     void shouldKeepTheInvariantsInEveryState(String bounds) {
         assertThat(Explorer.explore(bounds).mostConfirmingTerms()).isGreaterThan(1);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "writes=1 candidacies=1 links=2 delays=1 snapshots=1",
+                "writes=1 candidacies=1 links=1 losses=1 changes=1 targets=abd"
+            })
+    void shouldKeepThemWithinOtherBounds(String bounds) {
+        shouldKeepTheInvariantsInEveryState(bounds);
     }
 
     static List<String> largerBounds() {

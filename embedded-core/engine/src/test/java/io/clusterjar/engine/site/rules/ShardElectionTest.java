@@ -4,6 +4,7 @@ import static io.clusterjar.engine.site.rules.Values.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,7 +84,7 @@ class ShardElectionTest {
 
     /** Blocks each subset of the six connections. */
     @ParameterizedTest
-    @ValueSource(strings = {"", "abc"})
+    @ValueSource(strings = "")
     void shouldSettleOnOneMasterWhenAnyTwoCopiesReachEachOther(String restarted) {
         List<String> connections = List.of("ab", "ba", "ac", "ca", "bc", "cb");
         for (int subset = 0; subset < 64; subset++) {
@@ -108,5 +109,12 @@ class ShardElectionTest {
                     .as(name)
                     .allMatch(id -> broken.get(id).election.hasMajority());
         }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = "abc")
+    void shouldSettleOnOneMasterAfterARestart(String restarted) {
+        shouldSettleOnOneMasterWhenAnyTwoCopiesReachEachOther(restarted);
     }
 }

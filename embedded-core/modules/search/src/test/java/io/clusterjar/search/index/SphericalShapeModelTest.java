@@ -3,6 +3,7 @@ package io.clusterjar.search.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.search.index.Shape.Relation;
+import io.clusterjar.testing.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares random spherical shapes with models that use no vectors and count no crossings. */
 class SphericalShapeModelTest {
-    private static final int ROUNDS = 4000;
+    private static final int ROUNDS = Tier.select(400, 4000);
     private static final int GRID = 6;
 
     private final Random random = new Random(1);

@@ -8,6 +8,7 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespText;
+import io.clusterjar.testing.Tier;
 import io.clusterjar.testing.replay.Replay;
 import java.util.EnumMap;
 import java.util.List;
@@ -47,7 +48,8 @@ class RecordedSamplesTest {
     private final Map<RealServer, EmbeddedRedis> nodes = new EnumMap<>(RealServer.class);
 
     static List<RealServer> servers() {
-        return SampleGroups.SERVERS;
+        return Tier.select(
+                List.of(RealServer.REDIS_7_2, RealServer.REDIS_8_8, RealServer.VALKEY_9_1), SampleGroups.SERVERS);
     }
 
     @BeforeAll
