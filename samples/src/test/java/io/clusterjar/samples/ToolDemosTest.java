@@ -16,18 +16,15 @@ class ToolDemosTest {
     private final CapturedOutput out = new CapturedOutput();
 
     @ParameterizedTest
-    @CsvSource("resharding, Resharding with ASK")
+    @CsvSource({
+        "failover, Lost write after a crash",
+        "sentinel, Sentinel failover",
+        "resharding, Resharding with ASK",
+    })
     void shouldRunTheDemoOfTheTool(String command, String title) {
         assertThat(run(command)).as(out::text).isEqualTo(Main.OK);
 
         assertThat(out.text()).containsSubsequence(title, "Verdict: ").doesNotContain("Timeline: ");
-    }
-
-    @Tag("slow")
-    @ParameterizedTest
-    @CsvSource({"failover, Lost write after a crash", "sentinel, Sentinel failover"})
-    void shouldRunTheOtherDemos(String command, String title) {
-        shouldRunTheDemoOfTheTool(command, title);
     }
 
     @Tag("slow")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares trigonometric functions with 60-digit Taylor series. At most one result in 2,000 may be off by one ULP. */
+/** Compares trigonometric functions with 60-digit Taylor series. One result in each range may be off by one ULP. */
 class TrigonometryTest {
     private static final MathContext DIGITS = new MathContext(60);
     private static final int SAMPLES = Tier.select(200, 2_000);

@@ -17,7 +17,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +35,11 @@ class AdministrationTest {
     }
 
     @ParameterizedTest
-    @CsvSource("REDIS_7_2, CLUSTER FLUSHSLOTS")
+    @CsvSource({
+        "REDIS_7_2, CLUSTER FLUSHSLOTS",
+        "REDIS_8_8, CLUSTER MIGRATION IMPORT 1 2;TRIMSLOTS RANGES 1 1 2;CLUSTER SYNCSLOTS SYNC x 1 2",
+        "VALKEY_9_1, CLUSTER MIGRATESLOTS SLOTSRANGE 1 2 NODE x;CLUSTER REPLICATE NO ONE;CLUSTER SYNCSLOTS ACK"
+    })
     void shouldRefuseWhatCouldLoseConfirmedWrites(ServerVersion version, String ofThisVersion) {
         try (ShardFixture shard = new ShardFixture(builder -> builder.version(version))) {
             ClusterNode other = shard.site.cluster.masterOf("{a}");
@@ -66,16 +69,6 @@ class AdministrationTest {
                     .contains(REFUSED, "removeMachine");
             assertThat(shard.confirm("SET", "order{b}", "paid")).isEqualTo("OK");
         }
-    }
-
-    @Tag("slow")
-    @ParameterizedTest
-    @CsvSource({
-        "REDIS_8_8, CLUSTER MIGRATION IMPORT 1 2;TRIMSLOTS RANGES 1 1 2;CLUSTER SYNCSLOTS SYNC x 1 2",
-        "VALKEY_9_1, CLUSTER MIGRATESLOTS SLOTSRANGE 1 2 NODE x;CLUSTER REPLICATE NO ONE;CLUSTER SYNCSLOTS ACK"
-    })
-    void shouldAlsoRefuseTheCommandsOfLaterVersions(ServerVersion version, String ofThisVersion) {
-        shouldRefuseWhatCouldLoseConfirmedWrites(version, ofThisVersion);
     }
 
     @Test

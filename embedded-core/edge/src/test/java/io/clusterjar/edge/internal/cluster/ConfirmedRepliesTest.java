@@ -215,7 +215,6 @@ class ConfirmedRepliesTest {
         shouldSlowWritersDownWhenTheyOutrunTheReplicas(writers);
     }
 
-    @Tag("slow")
     @Test
     void shouldLetAnotherWriterTakeItsTurnDuringABulkLoad() {
         start(true, 3);
@@ -229,7 +228,6 @@ class ConfirmedRepliesTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void shouldCloseAndLogWaitingWritersWithoutAMajorityAndRecover() {
         start(true, 3);

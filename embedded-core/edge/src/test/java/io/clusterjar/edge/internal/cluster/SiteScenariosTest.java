@@ -68,7 +68,6 @@ class SiteScenariosTest {
     }
 
     /** The two masters of one machine can flag the third as failed. */
-    @Tag("slow")
     @Test
     void shouldKeepItsPositionWhenANodeStopsBeforeItsAdmission() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
@@ -86,7 +85,6 @@ class SiteScenariosTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void shouldElectTheNewerOfTwoCandidatesWhenTheOlderHasTheLaterBallot() {
         try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
@@ -108,7 +106,6 @@ class SiteScenariosTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void shouldAcceptPlainWritesBehindABrokenLinkWhenOneMachineHasMostMasters() {
         try (SimulatedSite site = SimulatedSite.formed(3, 1)) {

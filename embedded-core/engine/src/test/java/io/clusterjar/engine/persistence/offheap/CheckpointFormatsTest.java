@@ -19,7 +19,6 @@ import io.clusterjar.engine.store.Keyspace;
 import io.clusterjar.engine.store.StringValue;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
-import io.clusterjar.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +51,7 @@ class CheckpointFormatsTest {
         }
         assertThat(describe(restored)).isEqualTo(describe(original));
 
-        for (int seed = 2; seed <= Tier.select(1, 3); seed++) {
+        for (int seed = 2; seed <= 3; seed++) {
             for (Keyspace keys : List.of(original, restored)) {
                 change(keys, new Random(seed));
                 while (keys.db(0).compact(1000)) {}

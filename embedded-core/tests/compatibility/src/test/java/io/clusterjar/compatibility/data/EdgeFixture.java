@@ -4,7 +4,6 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
-import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,16 +70,9 @@ enum EdgeFixture {
     /** Returns the stored archives of this kind. A directory between releases has only the kinds that changed. */
     List<Arguments> releasesAndEndings() throws IOException {
         try (Stream<Path> releases = Files.list(Path.of("edge-fixtures"))) {
-            List<Path> stored = releases.filter(release -> Files.exists(archive(release, Ending.CLOSED)))
+            return releases.filter(release -> Files.exists(archive(release, Ending.CLOSED)))
                     .sorted()
-                    .toList();
-            // The quick tests open each release once, and alternate the endings.
-            boolean all = !Tier.isQuick() || stored.size() == 1;
-            return stored.stream()
-                    .flatMap(release -> Stream.of(Ending.values())
-                            .filter(ending ->
-                                    all || ending.ordinal() == stored.indexOf(release) % Ending.values().length)
-                            .map(ending -> Arguments.of(release, ending)))
+                    .flatMap(release -> Stream.of(Ending.values()).map(ending -> Arguments.of(release, ending)))
                     .toList();
         }
     }

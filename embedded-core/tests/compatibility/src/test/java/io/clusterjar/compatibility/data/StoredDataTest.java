@@ -8,7 +8,6 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
-import io.clusterjar.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,18 +139,11 @@ class StoredDataTest {
         }
     }
 
-    /** This release has a directory for each server version, of which the quick tests need only the RDB format. */
-    private static boolean isRepetition(Path release, Fixture fixture) {
-        return release.getFileName().toString().startsWith("c6594001") && fixture != Fixture.STANDALONE_RDB;
-    }
-
     private static List<Arguments> inEveryRelease(Fixture... fixtures) throws IOException {
         try (Stream<Path> releases = Files.list(Path.of("fixtures"))) {
             return releases.filter(Files::isDirectory)
                     .sorted()
-                    .flatMap(release -> Stream.of(fixtures)
-                            .filter(fixture -> !Tier.isQuick() || !isRepetition(release, fixture))
-                            .map(fixture -> Arguments.of(release, fixture)))
+                    .flatMap(release -> Stream.of(fixtures).map(fixture -> Arguments.of(release, fixture)))
                     .toList();
         }
     }
