@@ -15,28 +15,30 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs that were written or compiled against a release still compile and link, and all new API is recorded. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedApiTest {
     private static final Path SIGNATURES = Path.of("api");
     private static final String SUFFIX = ".txt";
 
-    private static ApiReader reader;
+    private ApiReader reader;
 
     @BeforeAll
-    static void openReader() throws IOException {
+    void openReader() throws IOException {
         reader = ApiReader.ofClassPath();
     }
 
     @AfterAll
-    static void closeReader() throws IOException {
+    void closeReader() throws IOException {
         reader.close();
     }
 
     /** Returns the modules that have an API now, and those that had one. */
-    static Set<String> modules() throws IOException {
+    Set<String> modules() throws IOException {
         try (Stream<Path> files = Files.list(SIGNATURES)) {
             Set<String> modules = new TreeSet<>(reader.modulesWithApi());
             files.map(file -> file.getFileName().toString())
