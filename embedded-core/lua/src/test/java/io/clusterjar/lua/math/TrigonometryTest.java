@@ -12,10 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares trigonometric functions with 60-digit Taylor series. One result in each range may be off by one ULP. */
+/** Compares trigonometric functions with 60-digit Taylor series. At most one result in 2,000 may be off by one ULP. */
 class TrigonometryTest {
     private static final MathContext DIGITS = new MathContext(60);
     private static final int SAMPLES = Tier.select(200, 2_000);
+    private static final int MAX_MISROUNDED = SAMPLES / 2_000;
 
     private static BigDecimal series(double x, int power) {
         BigDecimal square = new BigDecimal(x).pow(2);
@@ -60,23 +61,23 @@ class TrigonometryTest {
     @Test
     void shouldRoundSinesRight() {
         assertThat(countMisrounded(Trigonometry::sin, TrigonometryTest::sin, -3.2, 3.2))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
         assertThat(countMisrounded(Trigonometry::sin, TrigonometryTest::sin, -0.01, 0.01))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
         assertThat(countMisrounded(Trigonometry::sin, TrigonometryTest::sin, -1e-9, 1e-9))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
         assertThat(countMisrounded(Trigonometry::sin, TrigonometryTest::sin, 3.14159, 3.141593))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
     }
 
     @Test
     void shouldRoundCosinesRight() {
         assertThat(countMisrounded(Trigonometry::cos, TrigonometryTest::cos, -7, 7))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
         assertThat(countMisrounded(Trigonometry::cos, TrigonometryTest::cos, -0.01, 0.01))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
         assertThat(countMisrounded(Trigonometry::cos, TrigonometryTest::cos, 1.5707, 1.5709))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
     }
 
     @Test
@@ -85,10 +86,10 @@ class TrigonometryTest {
         DoubleUnaryOperator exact =
                 x -> series(x, 1).divide(series(x, 0), DIGITS).doubleValue();
 
-        assertThat(countMisrounded(Trigonometry::tan, exact, -7, 7)).isLessThanOrEqualTo(1);
-        assertThat(countMisrounded(Trigonometry::tan, exact, -1e-7, 1e-7)).isLessThanOrEqualTo(1);
+        assertThat(countMisrounded(Trigonometry::tan, exact, -7, 7)).isLessThanOrEqualTo(MAX_MISROUNDED);
+        assertThat(countMisrounded(Trigonometry::tan, exact, -1e-7, 1e-7)).isLessThanOrEqualTo(MAX_MISROUNDED);
         assertThat(countMisrounded(Trigonometry::tan, exact, 1.570796326, 1.570796327))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
     }
 
     /** The expected values are those of glibc. */
@@ -112,11 +113,11 @@ class TrigonometryTest {
     @Tag("slow")
     void shouldRoundArcsinesRight() {
         assertThat(countMisrounded(Trigonometry::asin, TrigonometryTest::asin, 0, 1))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
         assertThat(countMisrounded(Trigonometry::asin, TrigonometryTest::asin, 0, 1e-4))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
         assertThat(countMisrounded(Trigonometry::asin, TrigonometryTest::asin, 0.999, 1))
-                .isLessThanOrEqualTo(1);
+                .isLessThanOrEqualTo(MAX_MISROUNDED);
     }
 
     @Test
