@@ -21,11 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the files in which version 0.2.0 stored the data of every module type. Never change a fixture. For a
+ * Opens the files in which release 6e6f302f stored the data of every module type. Never change a fixture. For a
  * new format, change {@link #VERSION} and run with {@code -Dclusterjar.test.write=true}, which writes missing ones.
  */
 class StoredModuleDataTest {
-    private static final String VERSION = "0.2.0";
+    private static final String VERSION = "6e6f302f";
     private static final Path FIXTURES = Path.of("src/test/resources/stored");
     private static final String DOCUMENT = "{\"title\":\"The sea\",\"year\":1851,\"sizes\":[0.5,1.5],\"sold\":true}";
 
