@@ -16,6 +16,8 @@ public enum ClusterFeature implements Feature {
     /** {@code CLUSTER SLOT-STATS} also reports memory. */
     SLOT_MEMORY(REDIS_8_8),
 
+    /** A node that becomes a replica, or follows another master, broadcasts that at once. */
+    ROLE_BROADCAST(REDIS_8_8, VALKEY_8_1, VALKEY_9_1),
     /** A manual failover need not wait for the previous election to expire. */
     REPEATED_MANUAL_FAILOVER(VALKEY_8_1, VALKEY_9_1),
     /** Replicas with equal offsets are ranked by node ID, and failed shards by shard ID. Ranks can improve. */

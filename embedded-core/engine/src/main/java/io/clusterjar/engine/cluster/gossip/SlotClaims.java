@@ -252,7 +252,7 @@ final class SlotClaims {
         actions.replicate(master);
         actions.onMasterChanged(shardAware && !failover);
         state.defer(ClusterTodo.SAVE | ClusterTodo.STATE | ClusterTodo.FSYNC);
-        if (settings.has(ClusterFeature.REPEATED_MANUAL_FAILOVER)) {
+        if (settings.has(ClusterFeature.ROLE_BROADCAST)) {
             state.defer(ClusterTodo.BROADCAST); // voters must know the new role before this node stands for election
         }
         trace.onReplicaOf(master);

@@ -79,6 +79,39 @@ class ClusterVersionsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"REDIS_7_2, false", "REDIS_7_4, false", "REDIS_8_8, true", "VALKEY_8_1, true", "VALKEY_9_1, true"})
+    void shouldFailBackByVersionWhenTheOldMasterAsksAtOnce(ServerProfile profile, boolean failsBack) {
+        try (VirtualTimeNodes cluster = VirtualTimeNodes.cluster(profile, 3, 1, "cluster-node-timeout=15000")) {
+            cluster.run(3000);
+            cluster.nodes.get(3).call("CLUSTER FAILOVER");
+            cluster.run(300);
+
+            assertThat(cluster.nodes.get(0).call("CLUSTER FAILOVER")).isEqualTo(OK);
+            cluster.run(6000);
+
+            assertThat(cluster.nodes.get(0).call("INFO replication"))
+                    .contains(failsBack ? "role:master" : "role:slave");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_7_2, false", "REDIS_7_4, false", "REDIS_8_8, false", "VALKEY_8_1, true", "VALKEY_9_1, true"})
+    void shouldRepeatAManualFailoverByVersionWhenItsElectionHasNotExpired(ServerProfile profile, boolean repeats) {
+        try (VirtualTimeNodes cluster =
+                VirtualTimeNodes.cluster(profile, 3, 1, "cluster-node-timeout=15000", "enable-debug-command=yes")) {
+            Node replica = cluster.nodes.get(3);
+            cluster.run(3000);
+            for (int dropped : List.of(5, -1)) { // FAILOVER_AUTH_REQUEST, and then nothing
+                cluster.nodes.forEach(node -> node.call("DEBUG DROP-CLUSTER-PACKET-FILTER " + dropped));
+                assertThat(replica.call("CLUSTER FAILOVER")).isEqualTo(OK);
+                cluster.run(6000);
+            }
+
+            assertThat(replica.call("INFO replication")).contains(repeats ? "role:master" : "role:slave");
+        }
+    }
+
     @Test
     void shouldKeepAnImportingSlotAssignedWhenItsRedisSourceFailsOver() {
         try (VirtualTimeNodes cluster = VirtualTimeNodes.cluster(3, 1)) {

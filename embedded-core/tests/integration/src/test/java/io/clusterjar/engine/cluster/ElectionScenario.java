@@ -1,5 +1,7 @@
 package io.clusterjar.engine.cluster;
 
+import static io.clusterjar.testing.RealServer.REDIS_7_2;
+import static io.clusterjar.testing.RealServer.REDIS_7_4;
 import static io.clusterjar.testing.RealServer.REDIS_8_8;
 import static io.clusterjar.testing.RealServer.VALKEY_8_1;
 import static io.clusterjar.testing.RealServer.VALKEY_9_1;
@@ -10,8 +12,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Elections with a node timeout of one second, at which Valkey 9's delays are as short as the network's. Each names the
- * versions that promote node 3, and those that leave it a replica. {@link ScenarioDriver} describes the steps.
+ * Elections that depend on timing. At a node timeout of one second, Valkey 9's delays are as short as the network's.
+ * Each names the versions that leave node 3 a master, and those that leave it a replica. {@link ScenarioDriver}
+ * describes the steps.
  */
 enum ElectionScenario {
     DISTANT_REPLICA_BEATS_EMPTY_ONE(
@@ -30,7 +33,12 @@ enum ElectionScenario {
             Set.of(VALKEY_9_1),
             Set.of(VALKEY_8_1),
             "3 DEBUG DROP-CLUSTER-PACKET-FILTER -2; 0 CLUSTER BUMPEPOCH; elapse 300; kill 0; elapse 300; "
-                    + "3 DEBUG DROP-CLUSTER-PACKET-FILTER -1; node-timeout 1000");
+                    + "3 DEBUG DROP-CLUSTER-PACKET-FILTER -1; node-timeout 1000"),
+    /** The long timeout leaves only the random pings, so few nodes learn the old master's role without a broadcast. */
+    OLD_MASTER_FAILS_BACK_AT_ONCE(
+            Set.of(REDIS_7_2, REDIS_7_4),
+            Set.of(REDIS_8_8, VALKEY_8_1, VALKEY_9_1),
+            "node-timeout 15000; 3 CLUSTER FAILOVER; elapse 400; 0 CLUSTER FAILOVER; elapse 1000; node-timeout 1500");
 
     private final Set<RealServer> promoting;
     private final Set<RealServer> notPromoting;
