@@ -605,7 +605,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      *
      * <p>Connections to nodes that kept running stay open. Clients of a replica that sentinels had promoted must
      * reconnect, as after a failover. A subscriber receives {@code sunsubscribe} if its shard channel moves to another
-     * node.
+     * node. On an embedded node, a blocked {@code XREAD} from {@code $} continues from the new end of its stream.
      *
      * <p>Proxies keep running and reconnect to their servers; their pending requests fail. Close a proxy that was
      * started after a failover first (see {@link ProxyNode}).

@@ -47,10 +47,11 @@ public final class DataCleanup {
             boolean hasData = deployment.usesRedisServer()
                     ? replaceData(deployment, indexes)
                     : deployment.callAtSafepoint(() -> replaceDataAtomically(deployment, indexes));
-            if (hasData || !indexes.isEmpty()) {
+            if (hasData || !indexes.isEmpty() || hasBlockedClientOnReplica(deployment)) {
                 handle.await().replicated();
             }
             deployment.atSafepoint(() -> {
+                deployment.embeddedNodes().forEach(node -> node.data().onDataReset());
                 launcher.requests().recordingSwitch().clear();
                 deployment.chaos().clear();
                 launcher.clearTimeline("emptied");
@@ -58,6 +59,12 @@ public final class DataCleanup {
         } catch (RedisErrorException e) {
             reset(deployment, indexes); // FLUSHALL is renamed, or the nodes reject writes.
         }
+    }
+
+    private static boolean hasBlockedClientOnReplica(Deployment deployment) {
+        return deployment.embeddedNodes().stream()
+                .anyMatch(
+                        node -> node.data().hasBlockedClients() && !node.view().isMaster());
     }
 
     private static boolean converges(Deployment deployment) {

@@ -134,7 +134,7 @@ final class FixtureLoader implements DataLoader {
                     config, env.clock().nowMs(), env.memory(), visitors, shards.owners(), this::warn));
             groups.forEach(group -> group.get(0).shareHistoryWith(group.subList(1, group.size())));
             imports.forEach(this::commit);
-            imports.keySet().forEach(node -> loadScripts(scripts, embeddedWriter(node)));
+            imports.keySet().forEach(node -> loadScriptsBeforeStart(scripts, node));
             nodes.stream()
                     .filter(node -> node.kind() == NodeDefinition.Kind.SENTINEL && node.isLoading())
                     .forEach(node -> node.sentinel().stateMachine().restartTimeouts());
@@ -170,6 +170,17 @@ final class FixtureLoader implements DataLoader {
             cause.addSuppressed(e);
         }
         return cause;
+    }
+
+    /** A command retries the clients that are blocked on imported keys. Before the start, they would get CLUSTERDOWN. */
+    private void loadScriptsBeforeStart(List<byte[]> scripts, ManagedNode node) {
+        NodeData data = node.redisNode().data();
+        data.setBlockedClientsHeld(true);
+        try {
+            loadScripts(scripts, embeddedWriter(node));
+        } finally {
+            data.setBlockedClientsHeld(false);
+        }
     }
 
     private static void loadScripts(List<byte[]> scripts, ObjIntConsumer<Args> node) {

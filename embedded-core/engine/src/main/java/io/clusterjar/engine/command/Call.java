@@ -10,6 +10,7 @@ import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.store.ValueType;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -280,6 +281,9 @@ public interface Call {
 
     /** Also retries the command that has just blocked after this delay, unless it times out first. */
     default void retryBlockedAfter(long delayMs) {}
+
+    /** Sets how a reset recomputes the retry arguments of the command that has just blocked, from the new data. */
+    default void retryAfterResetWith(Function<Database, Args> retryArgs) {}
 
     /** Completes the command without a reply. */
     CallOutcome noReply();

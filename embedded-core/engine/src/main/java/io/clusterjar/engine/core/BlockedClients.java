@@ -407,6 +407,10 @@ public final class BlockedClients implements KeyListener {
         retrying = true;
         try {
             dispatcher.retry(state, args);
+            BlockingState next = state.client.blocking;
+            if (next != null) {
+                next.argsAfterReset = state.argsAfterReset; // the retry arguments no longer contain $
+            }
         } catch (OutOfMemoryError e) {
             clients.onOutOfMemory(state.client, e); // otherwise the client would never get a reply
         } finally {
@@ -479,6 +483,15 @@ public final class BlockedClients implements KeyListener {
     }
 
     // ---- external events
+
+    /** Moves each {@code XREAD} from {@code $} to the end of its stream, after a cleanup has replaced the data. */
+    public void onDataReset() {
+        for (BlockingState state : blocked.values()) {
+            if (state.argsAfterReset != null) {
+                state.args = state.argsAfterReset.apply(dataset.database(state.client.session.database()));
+            }
+        }
+    }
 
     /** Implements {@code CLIENT UNBLOCK}. Returns false if the client is not in a wait that can be cancelled. */
     public boolean unblock(Connection client, boolean withError) {

@@ -3,9 +3,11 @@ package io.clusterjar.engine.core;
 import io.clusterjar.engine.intercept.RequestRule;
 import io.clusterjar.engine.notification.KeyName;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.store.ValueType;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a blocked client, like Redis' {@code blockingState}. */
@@ -47,6 +49,10 @@ final class BlockingState {
 
     @Nullable
     Args args;
+
+    /** KEYS only: recomputes {@link #args} that depend on the data at the time of blocking. */
+    @Nullable
+    Function<Database, Args> argsAfterReset;
 
     /** PAUSE only: true if Redis would read the request only after the wait. */
     boolean unread;

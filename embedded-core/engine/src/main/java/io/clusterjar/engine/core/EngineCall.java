@@ -14,6 +14,7 @@ import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.store.ValueType;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -534,6 +535,14 @@ public final class EngineCall implements Call {
     public void retryBlockedAfter(long delayMs) {
         if (mayBlock) {
             blockedClients.retryAfter(request.client(), delayMs);
+        }
+    }
+
+    @Override
+    public void retryAfterResetWith(Function<Database, Args> retryArgs) {
+        BlockingState state = mayBlock ? request.client().blocking : null;
+        if (state != null) {
+            state.argsAfterReset = retryArgs;
         }
     }
 

@@ -73,6 +73,7 @@ public final class DataImport {
         loader.flush();
         committed = true;
         engine.dataset().replace(keys, functions, engine.blockedClients());
+        engine.blockedClients().onDataReset();
         startup.complete();
         if (!persist()) {
             throw Disk.failure("cannot write the data to the node's disk; see the log");

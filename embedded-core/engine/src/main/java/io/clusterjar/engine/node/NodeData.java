@@ -69,6 +69,11 @@ public final class NodeData {
         engine.blockedClients().setHeld(held);
     }
 
+    /** Moves each blocked {@code XREAD} from {@code $} to the current end of its stream. */
+    public void onDataReset() {
+        engine.blockedClients().onDataReset();
+    }
+
     public Polls polls() {
         return new Polls(engine);
     }

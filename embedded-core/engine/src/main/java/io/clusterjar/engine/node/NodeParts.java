@@ -259,6 +259,7 @@ final class NodeParts {
         replication.reset();
         engine.dropRequestsOnReset();
         engine.dataset().clear();
+        engine.blockedClients().onDataReset();
         scripts.reset();
         config.restore(listeners.withInitialAddresses(initial));
         saving.removeFile(); // a file may have been saved under the restored name

@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.command.Timeouts;
 import io.clusterjar.engine.profile.StreamFeature;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.store.KeyEntry;
 import io.clusterjar.engine.store.StreamConsumer;
 import io.clusterjar.engine.store.StreamCursor;
 import io.clusterjar.engine.store.StreamDelivery;
@@ -18,6 +19,7 @@ import io.clusterjar.engine.store.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,22 +195,32 @@ final class StreamReader {
         if (timeoutMs < 0) {
             return reply.nullArray();
         }
-        CallOutcome outcome =
-                call.blockForKeys(retryArgs(), firstKey, firstKey + keys - 1, ValueType.STREAM, timeoutMs, grouped);
+        byte[][] request = args.toArray();
+        CallOutcome outcome = call.blockForKeys(
+                retryArgs(request, i -> after[i]), firstKey, firstKey + keys - 1, ValueType.STREAM, timeoutMs, grouped);
+        if (!grouped) {
+            call.retryAfterResetWith(db -> retryArgs(request, i -> lastId(db.find(request[firstKey + i]))));
+        }
         if (nextIdleInMs != Long.MAX_VALUE) {
             call.retryBlockedAfter(nextIdleInMs);
         }
         return outcome;
     }
 
-    /** Returns the command to retry after blocking, with {@code $} replaced by the last ID at the time of blocking. */
-    private Args retryArgs() {
-        byte[][] argv = args.toArray();
+    /** Returns the command to retry after blocking, with {@code $} replaced by the last ID of each stream. */
+    private Args retryArgs(byte[][] request, IntFunction<StreamId> lastIds) {
+        byte[][] argv = request.clone();
         for (int i = 0; i < keys; i++) {
             int argIndex = firstKey + keys + i;
-            argv[argIndex] = args.is(argIndex, "$") ? after[i].text() : argv[argIndex];
+            if (argv[argIndex].length == 1 && argv[argIndex][0] == '$') {
+                argv[argIndex] = lastIds.apply(i).text();
+            }
         }
         return Args.of(argv);
+    }
+
+    private static StreamId lastId(@Nullable KeyEntry entry) {
+        return entry != null && entry.value() instanceof StreamValue stream ? stream.lastId() : StreamId.MIN;
     }
 
     private void writeKey(int i) {
