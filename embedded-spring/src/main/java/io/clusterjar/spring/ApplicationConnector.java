@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ClientCredentials;
 import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.frameworks.RedissonScripts;
 import io.clusterjar.frameworks.recovery.ClientRecovery;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -107,6 +108,12 @@ final class ApplicationConnector {
                 && FrameworkDefaults.isEnabled(
                         ClientRecovery.PROPERTY, context.getEnvironment().getProperty(ClientRecovery.PROPERTY))) {
             cleanup.clients().endLatePolls();
+            if (OptionalTypes.has("org.redisson.api.RedissonClient")) {
+                cleanup.clients()
+                        .register(
+                                "Redisson's script cache",
+                                new RedissonScriptRecovery(new RedissonScripts(deployment.get())));
+            }
             beans.registerSingleton(
                     "embeddedRedisRecoveryRegistrar",
                     new RecoveryRegistrar(context, cleanup.clients(), deployment.get()));

@@ -36,8 +36,10 @@ import io.clusterjar.RedisDeployment;
  * as a fault here. After other tests, the connections stay as they are. No setting of a client changes, so within a test
  * it behaves as in production.
  *
- * <p>The address of another server can be a proxy for the deployment. After a fault, the cleanup therefore tests its
- * connections with a {@code PING}, or a repeated {@code SUBSCRIBE} with Jedis, and repairs the broken ones.
+ * <p>Every Redisson client, even one that is not a bean, loads the scripts again that the nodes have lost.
+ *
+ * <p>The address of another server can be a network proxy for the deployment. After a fault, the cleanup therefore
+ * tests its connections with a {@code PING}, or a repeated {@code SUBSCRIBE} with Jedis, and repairs the broken ones.
  *
  * <p>Every cleanup ends the last poll of a stream listener that the application has cancelled, removed or stopped. Other
  * polls of that stream time out with it. A listener that fails in the test that added it is not restarted. If an error

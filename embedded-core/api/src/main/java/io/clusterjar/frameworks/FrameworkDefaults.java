@@ -11,10 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the properties of a test framework to its deployments. Options set on a builder take precedence. */
 public final class FrameworkDefaults {
+    /** The property that turns the recovery of clients off. */
+    public static final String RECOVERY_PROPERTY = "clusterjar.recover-clients";
+
     private FrameworkDefaults() {}
 
     /**
-     * Starts a deployment and applies {@value DefaultRecording#PROPERTY} and the {@link ClockSettings}.
+     * Starts a deployment and applies {@value DefaultRecording#PROPERTY} and the {@link ClockSettings}. Unless
+     * {@value #RECOVERY_PROPERTY} is false, the start and each reset clear the {@link RedissonScripts}.
      *
      * @param properties returns a value from the framework's configuration, or null
      * @throws IllegalArgumentException if a property is invalid; the deployment is then not started
@@ -24,7 +28,13 @@ public final class FrameworkDefaults {
         ClockSettings configured = ClockSettings.parse(
                 properties.apply(ClockSettings.SKIP_PROPERTY), properties.apply(ClockSettings.KEEP_PROPERTY));
         boolean records = DefaultRecording.isEnabled(properties.apply(DefaultRecording.PROPERTY));
+        boolean recovers = isEnabled(RECOVERY_PROPERTY, properties.apply(RECOVERY_PROPERTY));
         D deployment = starter.get();
+        if (recovers) {
+            RedissonScripts scripts = new RedissonScripts(deployment);
+            scripts.clear(); // An earlier deployment can have had the same port.
+            Handles.deployment(deployment).addResettable(scripts);
+        }
         if (records) {
             DefaultRecording.enable(deployment);
         }

@@ -44,6 +44,8 @@ import org.junit.runners.model.Statement;
  *       of {@code @BeforeClass} and {@code @AfterClass} get a report.
  * </ul>
  *
+ * <p>A reset makes Redisson clients load their scripts again, unless {@code clusterjar.recover-clients} is false.
+ *
  * <p>The deployment records requests unless its builder or {@code clusterjar.record-requests} turns that off. An
  * {@link EngineLimitException} skips the test. The rule is thread-safe: parallel tests that use the same instance run
  * one at a time, and each waits at most 10 minutes for its turn.

@@ -5,6 +5,7 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.engine.port.time.Durations;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.frameworks.FrameworkDefaults;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.runtime.virtualnet.StaleClientSockets;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class ClientRecovery {
     /** The property that turns the recovery off. The frameworks then register no client. */
-    public static final String PROPERTY = "clusterjar.recover-clients";
+    public static final String PROPERTY = FrameworkDefaults.RECOVERY_PROPERTY;
 
     /** The limit for one client. It exceeds the longest backoff that a recovery cannot end, Redisson's 10 seconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

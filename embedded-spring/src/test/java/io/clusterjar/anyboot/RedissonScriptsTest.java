@@ -1,0 +1,125 @@
+package io.clusterjar.anyboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.spring.BetweenTests;
+import io.clusterjar.spring.EmbeddedRedisStandalone;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
+import org.redisson.api.BatchOptions;
+import org.redisson.api.RedissonClient;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+
+/** When Redisson's record of loaded scripts is cleared, and when it is kept. Each batch has a new client. */
+class RedissonScriptsTest {
+    /** Starts a deployment as JUnit 4, JUnit 5 and Spring do. */
+    private static <D extends RedisDeployment> D start(Supplier<D> starter) {
+        return FrameworkDefaults.start(property -> null, starter);
+    }
+
+    private static void runBatch(RedissonClient client) {
+        try {
+            RedissonUses.runBatch(client, BatchOptions.defaults());
+        } finally {
+            client.shutdown(0, 5, TimeUnit.SECONDS);
+        }
+    }
+
+    private static void runBatch(RedisDeployment redis) {
+        runBatch(RedissonUses.connect(redis));
+    }
+
+    private static void assertScriptIsMissing(RedisDeployment redis) {
+        assertThatThrownBy(() -> runBatch(redis)).hasMessageContaining("NOSCRIPT");
+    }
+
+    @Test
+    void shouldLoadScriptsAgainWhenASentinelDeploymentIsReset() {
+        try (var redis = start(EmbeddedSentinel.builder()::start)) {
+            runBatch(redis);
+            redis.reset();
+            assertThat((String) redis.node(0).execute("INFO", "memory")).contains("number_of_cached_scripts:0");
+            runBatch(redis);
+        }
+    }
+
+    @Test
+    void shouldLoadScriptsAgainWhenTheClientUsesAViewAndAHostName() {
+        try (var redis = start(EmbeddedRedis.builder()::start)) {
+            String address = "localhost:" + redis.clientView("shop").portOf(redis.node(0));
+            runBatch(RedissonUses.connect(address));
+            redis.reset();
+            runBatch(RedissonUses.connect(address));
+        }
+    }
+
+    @Test
+    void shouldLoadScriptsAgainWhenANewDeploymentHasTheSamePort() {
+        int port;
+        try (var first = start(EmbeddedRedis.builder()::start)) {
+            port = first.port();
+            runBatch(first);
+        }
+        try (var second = start(EmbeddedRedis.builder().port(port)::start)) {
+            runBatch(second);
+        }
+    }
+
+    @Test
+    void shouldFailAfterScriptFlushWhenOnlyAnotherDeploymentIsReset() {
+        try (var redis = start(EmbeddedRedis.builder()::start);
+                var other = start(EmbeddedRedis.builder()::start)) {
+            runBatch(redis);
+            redis.node(0).execute("SCRIPT", "FLUSH");
+            other.reset();
+            assertScriptIsMissing(redis);
+        }
+    }
+
+    @Test
+    void shouldFailAfterAResetWhenTheRecoveryIsOff() {
+        Map<String, String> properties = Map.of("clusterjar.recover-clients", "false");
+        try (var redis = FrameworkDefaults.start(properties::get, EmbeddedRedis.builder()::start)) {
+            assertThatThrownBy(() -> {
+                        runBatch(redis); // Already fails if an earlier test has used the port.
+                        redis.reset();
+                        runBatch(redis);
+                    })
+                    .hasMessageContaining("NOSCRIPT");
+        }
+    }
+
+    @SpringJUnitConfig(Object.class)
+    @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY)
+    @DirtiesContext
+    static class Emptied {
+        @RepeatedTest(4)
+        void test(RepetitionInfo run, @Autowired EmbeddedRedis redis) {
+            if (run.getCurrentRepetition() == 2) {
+                redis.node(0).execute("SCRIPT", "FLUSH");
+                assertScriptIsMissing(redis);
+            } else {
+                runBatch(redis);
+            }
+            if (run.getCurrentRepetition() == 3) {
+                redis.node(0).crash();
+            }
+        }
+    }
+
+    @Test
+    void shouldLoadScriptsAgainAfterEmptyOnlyWhenTheNodeHasLostThem() {
+        assertThat(Cases.failures(Emptied.class)).isEmpty();
+    }
+}
