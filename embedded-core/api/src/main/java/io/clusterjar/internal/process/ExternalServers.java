@@ -235,7 +235,6 @@ public final class ExternalServers {
         }
     }
 
-    /** Rejects differing parameters and additional users if the server may not be changed. */
     private void checkVersion(ServerController controller, Address server) {
         if (!versionRequired) {
             return;
@@ -262,6 +261,7 @@ public final class ExternalServers {
         }
     }
 
+    /** Rejects differing parameters and additional users if the server may not be changed. */
     private void checkSettings(ServerController controller, Address server) {
         if (canModify()) {
             return;

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Lets a quick test leave its further seeds and variants to the runs that include the slow tests. */
 public final class Tier {
-    /** The root POM passes Surefire's {@code excludedGroups}. Without it, as in an IDE, every repetition runs. */
+    /** Surefire's {@code excludedGroups} from the root POM, which an IDE can pass too. Without it, all repetitions run. */
     private static final String EXCLUDED_TAGS = "clusterjar.test.excludedTags";
 
     private Tier() {}
