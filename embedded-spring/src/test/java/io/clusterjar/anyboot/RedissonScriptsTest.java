@@ -7,9 +7,13 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.frameworks.recovery.Reflected;
 import io.clusterjar.spring.BetweenTests;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.RepeatedTest;
@@ -73,6 +77,27 @@ class RedissonScriptsTest {
         }
         try (var second = start(EmbeddedRedis.builder().port(port)::start)) {
             runBatch(second);
+        }
+    }
+
+    /** Takes the steps of a background batch whose reply to {@code SCRIPT LOAD} is processed after the reset. */
+    @Test
+    void shouldNotRecordAScriptWhenItsLoadBeganBeforeTheReset() {
+        try (var redis = start(EmbeddedRedis.builder()::start)) {
+            RedissonClient client = RedissonUses.connect(redis);
+            Reflected services =
+                    new Reflected(client).field("connectionManager").call("getServiceManager");
+            client.shutdown(0, 5, TimeUnit.SECONDS);
+            var address = new InetSocketAddress(redis.node(0).host(), redis.port());
+            assertThat(services.call("isCached", address, "return 1").isTrue()).isFalse();
+
+            redis.reset();
+
+            for (boolean recorded : List.of(false, true)) {
+                services.call("cacheScripts", address, Set.of("return 1"));
+                assertThat(services.call("isCached", address, "return 1").isTrue())
+                        .isEqualTo(recorded);
+            }
         }
     }
 

@@ -7,8 +7,9 @@ import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Resettable;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
+import java.util.AbstractSet;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,9 +24,39 @@ public final class RedissonScripts implements Resettable {
     private static final String PACKAGE = "org.redisson.connection";
 
     private final RedisDeployment handle;
-    private final Map<ClassLoader, Map<?, ?>> caches = new ConcurrentHashMap<>();
+    private final Map<ClassLoader, Map<Object, Object>> caches = new ConcurrentHashMap<>();
 
-    private record Entry(int port, Collection<?> digests) {}
+    private record Entry(Map<Object, Object> cache, InetSocketAddress address, Set<?> digests) {}
+
+    /**
+     * An empty record for one address. A batch looks a script up, loads it and then adds it. If the lookup preceded this
+     * record, the cleanup may have removed the script again, so the addition is ignored.
+     */
+    private static final class Digests extends AbstractSet<Object> {
+        private final Set<Object> lookedUp = ConcurrentHashMap.newKeySet();
+        private final Set<Object> loaded = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public boolean contains(Object digest) {
+            lookedUp.add(digest);
+            return loaded.contains(digest);
+        }
+
+        @Override
+        public boolean add(Object digest) {
+            return lookedUp.contains(digest) && loaded.add(digest);
+        }
+
+        @Override
+        public Iterator<Object> iterator() {
+            return loaded.iterator();
+        }
+
+        @Override
+        public int size() {
+            return loaded.size();
+        }
+    }
 
     public RedissonScripts(RedisDeployment handle) {
         this.handle = handle;
@@ -39,7 +70,7 @@ public final class RedissonScripts implements Resettable {
     /** Makes every client load its scripts into this deployment again. */
     public void clear() {
         for (Entry entry : entries()) {
-            entry.digests.clear();
+            entry.cache.put(entry.address, new Digests());
         }
     }
 
@@ -47,8 +78,9 @@ public final class RedissonScripts implements Resettable {
     public boolean mayBeStale() {
         Deployment deployment = Handles.deployment(handle);
         return entries().stream()
+                .filter(entry -> !entry.digests.isEmpty())
                 .anyMatch(entry -> deployment.callAtSafepoint(() -> deployment.embeddedNodes().stream()
-                        .filter(node -> node.address().port() == entry.port)
+                        .filter(node -> node.address().port() == entry.address.getPort())
                         .noneMatch(node ->
                                 Set.<Object>copyOf(node.data().scriptNames()).containsAll(entry.digests))));
     }
@@ -57,13 +89,12 @@ public final class RedissonScripts implements Resettable {
         findCaches(Thread.currentThread().getContextClassLoader());
         findCaches(RedissonScripts.class.getClassLoader());
         List<Entry> entries = new ArrayList<>();
-        for (Map<?, ?> cache : caches.values()) {
+        for (Map<Object, Object> cache : caches.values()) {
             for (Map.Entry<?, ?> entry : cache.entrySet()) {
                 if (entry.getKey() instanceof InetSocketAddress address
-                        && entry.getValue() instanceof Collection<?> digests
-                        && !digests.isEmpty()
+                        && entry.getValue() instanceof Set<?> digests
                         && isOwn(address)) {
-                    entries.add(new Entry(address.getPort(), digests));
+                    entries.add(new Entry(cache, address, digests));
                 }
             }
         }
@@ -86,12 +117,13 @@ public final class RedissonScripts implements Resettable {
         }
     }
 
-    private Map<?, ?> readCache(ClassLoader loader) {
+    @SuppressWarnings("unchecked") // entries() checks the types of the keys and values.
+    private Map<Object, Object> readCache(ClassLoader loader) {
         try {
             Field field =
                     Class.forName(PACKAGE + ".ServiceManager", false, loader).getDeclaredField("SCRIPT_SHA_CACHE");
             field.setAccessible(true);
-            return (Map<?, ?>) field.get(null);
+            return (Map<Object, Object>) field.get(null);
         } catch (ClassNotFoundException | NoSuchFieldException e) {
             return Map.of(); // This version has no such cache.
         } catch (IllegalAccessException | RuntimeException | LinkageError e) {
