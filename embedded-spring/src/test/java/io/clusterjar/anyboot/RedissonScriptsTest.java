@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FrameworkDefaults;
+import io.clusterjar.frameworks.RedissonScripts;
 import io.clusterjar.frameworks.recovery.Reflected;
 import io.clusterjar.spring.BetweenTests;
 import io.clusterjar.spring.EmbeddedRedisStandalone;
@@ -21,31 +22,45 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.BatchOptions;
 import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
-/** When Redisson's record of loaded scripts is cleared, and when it is kept. Each batch has a new client. */
+/** When Redisson's record of loaded scripts is cleared, and when it is kept. */
 class RedissonScriptsTest {
     /** Starts a deployment as JUnit 4, JUnit 5 and Spring do. */
     private static <D extends RedisDeployment> D start(Supplier<D> starter) {
         return FrameworkDefaults.start(property -> null, starter);
     }
 
+    /** Turns the script cache on, which is the default only in newer versions. */
+    private static Config config() {
+        return new Config().setUseScriptCache(true);
+    }
+
+    /** Returns a client that has run a batch. It stays open, because Redisson 3.21 clears the record on shutdown. */
+    private static RedissonClient warmClient(RedisDeployment redis) {
+        RedissonClient client = RedissonUses.connect(config(), redis);
+        RedissonUses.runBatch(client, BatchOptions.defaults(), "k");
+        return client;
+    }
+
+    /** Runs a batch, and shuts the client down. */
     private static void runBatch(RedissonClient client) {
         try {
-            RedissonUses.runBatch(client, BatchOptions.defaults());
+            RedissonUses.runBatch(client, BatchOptions.defaults(), "k");
         } finally {
             client.shutdown(0, 5, TimeUnit.SECONDS);
         }
     }
 
     private static void runBatch(RedisDeployment redis) {
-        runBatch(RedissonUses.connect(redis));
+        runBatch(RedissonUses.connect(config(), redis));
     }
 
-    private static void assertScriptIsMissing(RedisDeployment redis) {
-        assertThatThrownBy(() -> runBatch(redis)).hasMessageContaining("NOSCRIPT");
+    private static void assertScriptIsMissing(RedissonClient client) {
+        assertThatThrownBy(() -> runBatch(client)).hasMessageContaining("NOSCRIPT");
     }
 
     @Test
@@ -62,9 +77,9 @@ class RedissonScriptsTest {
     void shouldLoadScriptsAgainWhenTheClientUsesAViewAndAHostName() {
         try (var redis = start(EmbeddedRedis.builder()::start)) {
             String address = "localhost:" + redis.clientView("shop").portOf(redis.node(0));
-            runBatch(RedissonUses.connect(address));
+            runBatch(RedissonUses.connect(config(), address));
             redis.reset();
-            runBatch(RedissonUses.connect(address));
+            runBatch(RedissonUses.connect(config(), address));
         }
     }
 
@@ -84,7 +99,7 @@ class RedissonScriptsTest {
     @Test
     void shouldNotRecordAScriptWhenItsLoadBeganBeforeTheReset() {
         try (var redis = start(EmbeddedRedis.builder()::start)) {
-            RedissonClient client = RedissonUses.connect(redis);
+            RedissonClient client = RedissonUses.connect(config(), redis);
             Reflected services =
                     new Reflected(client).field("connectionManager").call("getServiceManager");
             client.shutdown(0, 5, TimeUnit.SECONDS);
@@ -105,10 +120,10 @@ class RedissonScriptsTest {
     void shouldFailAfterScriptFlushWhenOnlyAnotherDeploymentIsReset() {
         try (var redis = start(EmbeddedRedis.builder()::start);
                 var other = start(EmbeddedRedis.builder()::start)) {
-            runBatch(redis);
+            RedissonClient client = warmClient(redis);
             redis.node(0).execute("SCRIPT", "FLUSH");
             other.reset();
-            assertScriptIsMissing(redis);
+            assertScriptIsMissing(client);
         }
     }
 
@@ -116,12 +131,10 @@ class RedissonScriptsTest {
     void shouldFailAfterAResetWhenTheRecoveryIsOff() {
         Map<String, String> properties = Map.of("clusterjar.recover-clients", "false");
         try (var redis = FrameworkDefaults.start(properties::get, EmbeddedRedis.builder()::start)) {
-            assertThatThrownBy(() -> {
-                        runBatch(redis); // Already fails if an earlier test has used the port.
-                        redis.reset();
-                        runBatch(redis);
-                    })
-                    .hasMessageContaining("NOSCRIPT");
+            new RedissonScripts(redis).clear(); // An earlier test can have used the port.
+            RedissonClient client = warmClient(redis);
+            redis.reset();
+            assertScriptIsMissing(client);
         }
     }
 
@@ -129,11 +142,15 @@ class RedissonScriptsTest {
     @EmbeddedRedisStandalone(betweenTests = BetweenTests.EMPTY)
     @DirtiesContext
     static class Emptied {
+        static RedissonClient client;
+
         @RepeatedTest(4)
         void test(RepetitionInfo run, @Autowired EmbeddedRedis redis) {
-            if (run.getCurrentRepetition() == 2) {
+            if (run.getCurrentRepetition() == 1) {
+                client = warmClient(redis);
+            } else if (run.getCurrentRepetition() == 2) {
                 redis.node(0).execute("SCRIPT", "FLUSH");
-                assertScriptIsMissing(redis);
+                assertScriptIsMissing(client);
             } else {
                 runBatch(redis);
             }

@@ -50,10 +50,9 @@ public final class RedissonUses implements AutoCloseable {
         addServices();
     }
 
-    static RedissonClient connect(RedisDeployment redis) {
+    static RedissonClient connect(Config config, RedisDeployment redis) {
         ConnectionInfo info = ConnectionInfo.of(redis);
         String address = "redis://" + info.entryPoints().get(0).address();
-        Config config = config();
         switch (info.mode()) {
             case CLUSTER ->
                 config.useClusterServers()
@@ -67,26 +66,19 @@ public final class RedissonUses implements AutoCloseable {
                         .setMasterConnectionMinimumIdleSize(1)
                         .setSlaveConnectionMinimumIdleSize(1);
             default -> {
-                return connect(info.entryPoints().get(0).address());
+                return connect(config, info.entryPoints().get(0).address());
             }
         }
-        return Redisson.create(config);
+        return Redisson.create(config.setNettyThreads(2));
     }
 
-    static RedissonClient connect(String address) {
-        Config config = config();
+    static RedissonClient connect(Config config, String address) {
         config.useSingleServer().setAddress("redis://" + address).setConnectionMinimumIdleSize(1);
-        return Redisson.create(config);
+        return Redisson.create(config.setNettyThreads(2));
     }
 
-    /** Turns the script cache on, which is the default only in newer versions. */
-    private static Config config() {
-        return new Config().setUseScriptCache(true).setNettyThreads(2);
-    }
-
-    /** Writes to each of three shards with a script, and checks the effect. */
-    static void runBatch(RedissonClient client, BatchOptions options) {
-        List<String> keys = List.of("a", "b", "c");
+    /** Writes to each key with a script, and checks the effect. */
+    static void runBatch(RedissonClient client, BatchOptions options, String... keys) {
         RBatch batch = client.createBatch(options);
         for (String key : keys) {
             var unused = batch.getAtomicLong(key).compareAndSetAsync(0, 7);
@@ -152,9 +144,9 @@ public final class RedissonUses implements AutoCloseable {
     }
 
     private void addQueuesAndTopics() {
-        add("blocking deque", "v", () -> {
-            client.getDeque("k").addFirst("v");
-            return client.getBlockingDeque("k").takeLast();
+        add("blocking queue", "v", () -> {
+            client.getQueue("k").add("v");
+            return client.getBlockingQueue("k").take();
         });
         add("priority queue", true, () -> client.getPriorityQueue("k").add("v"));
         add(
@@ -222,11 +214,11 @@ public final class RedissonUses implements AutoCloseable {
                 BatchOptions.ExecutionMode.REDIS_WRITE_ATOMIC)) {
             byName.put(
                     "Redisson batch " + mode,
-                    () -> runBatch(client, BatchOptions.defaults().executionMode(mode)));
+                    () -> runBatch(client, BatchOptions.defaults().executionMode(mode), "k"));
         }
         byName.put(
                 "Redisson batch without results",
-                () -> runBatch(client, BatchOptions.defaults().skipResult()));
+                () -> runBatch(client, BatchOptions.defaults().skipResult(), "a", "b", "c"));
         add("reactive batch", List.of(true), () -> {
             var batch = client.reactive().createBatch();
             var unused = batch.getAtomicLong("k").compareAndSet(0, 1);

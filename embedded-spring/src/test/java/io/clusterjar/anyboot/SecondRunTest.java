@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -33,7 +34,7 @@ class SecondRunTest {
     static class Clients {
         @Bean(destroyMethod = "") // RedissonUses closes it.
         RedissonClient redisson(RedisDeployment redis) {
-            return RedissonUses.connect(redis);
+            return RedissonUses.connect(new Config(), redis);
         }
     }
 
