@@ -164,6 +164,9 @@ public final class EdgeRedis implements AutoCloseable {
      * call has failed. Call it again to wait for the end. The new machine gets the functions, cached scripts, Search
      * indexes and ACL users of the cluster.
      *
+     * <p>A machine whose peers list it instead of a dead machine replaces that one, with or without this call. The
+     * cluster then keeps its number of shards.
+     *
      * <p>At most 1,000 scripts are copied. Slots move in batches of about 2,000 keys or 4 MB, but at least one slot.
      * Commands for a batch wait for up to 1.5 seconds, and then get {@code TRYAGAIN}.
      *

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a driver that works towards the {@link ResizeGoal}, one batch of slots in each round. Only the first
- * reachable machine does so. {@link Placement} moves the replicas. Used by one thread at a time.
+ * reachable machine does so, but an added machine corrects its own goal. {@link Placement} moves the replicas. Used by
+ * one thread at a time.
  */
 final class ResizeDriver {
     private static final long RETRY_MS = 1000;
@@ -76,11 +77,12 @@ final class ResizeDriver {
     Reason runRound(Observation seen, Plan plan, @Nullable Address own) {
         busy = false;
         stillAwaited = false;
-        if (plan.isSettled() || !isInCharge(seen, own)) {
+        ResizeGoal corrected = plan.isSettled() ? null : goalAsReplacement(seen, own);
+        if (plan.isSettled() || (corrected == null && !isInCharge(seen, own))) {
             failure = null;
         } else if (access.nowMs() >= retryAtMs) {
             try {
-                busy = advance(seen, plan);
+                busy = corrected == null ? advance(seen, plan) : spread(corrected, Ownership.servedOwners(seen));
                 failure = null;
             } catch (IOException e) {
                 failure = ReasonCode.RESIZING.because("moving slots has failed, and is retried: " + e.getMessage());
@@ -91,6 +93,28 @@ final class ResizeDriver {
         }
         awaited = stillAwaited ? awaited : null;
         return failure;
+    }
+
+    /**
+     * Returns the goal without its new shard if this machine is being added but has replaced another, or else null. The
+     * request counts a machine that is down. Only the peers of the added machine show whether that one is to return, so
+     * neither the caller nor the first machine can decide this.
+     */
+    private static @Nullable ResizeGoal goalAsReplacement(Observation seen, @Nullable Address own) {
+        ResizeGoal goal = ResizeGoal.of(seen);
+        if (goal == null || goal.kind() != ResizeGoal.Kind.ADD) {
+            return null;
+        }
+        Peer added = goal.find(seen);
+        int shards = Ownership.servedOwners(seen).size();
+        boolean hasReplaced = added != null
+                && added.address().equals(own)
+                && shards < goal.shards()
+                && seen.machines().size() <= shards
+                && seen.isComplete()
+                && !seen.hasForeignNodes()
+                && Ownership.isQuiet(seen);
+        return hasReplaced ? goal.withShards(shards) : null;
     }
 
     private static boolean isInCharge(Observation seen, @Nullable Address own) {

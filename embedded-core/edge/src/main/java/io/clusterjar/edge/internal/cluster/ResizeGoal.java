@@ -95,6 +95,11 @@ record ResizeGoal(
         return kind == Kind.REMOVE || kind == Kind.ABANDON;
     }
 
+    /** Returns a goal that supersedes this one, with another number of shards. */
+    ResizeGoal withShards(int count) {
+        return new ResizeGoal(number + 1, kind, machine, count, emptied, nodes, others);
+    }
+
     ResizeGoal reached() {
         return isReached()
                 ? this

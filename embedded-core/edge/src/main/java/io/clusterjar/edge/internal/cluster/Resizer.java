@@ -196,7 +196,7 @@ final class Resizer {
         List<String> nodes = idsOf(nodesAt(seen, machine));
         List<String> others =
                 idsOf(seen.members()).stream().filter(id -> !nodes.contains(id)).toList();
-        // The next number is that with which a driver may be ending the last goal at this moment.
+        // The next number is that with which a driver may be ending or correcting the last goal at this moment.
         return new ResizeGoal(last == null ? 1 : last.number() + 2, kind, machine, shards, emptied, nodes, others);
     }
 

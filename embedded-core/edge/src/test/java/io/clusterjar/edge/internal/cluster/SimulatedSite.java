@@ -179,6 +179,12 @@ final class SimulatedSite implements AutoCloseable {
         log.add(nowMs() + "ms " + text);
     }
 
+    /** Sets the peers that a machine uses for its calls, and for its driver from the next start. */
+    void setPeers(int machine, int... peers) {
+        List<Address> addresses = IntStream.of(peers).mapToObj(all.peers()::get).toList();
+        settings.set(machine, new ClusterSettings(addresses, peers.length, replicas(), 0));
+    }
+
     void start(int machine, boolean empty) {
         note("start " + machine + (empty ? " empty" : ""));
         nodes(machine).forEach(empty ? ClusterNode::restartWithoutData : ClusterNode::restart);
