@@ -97,6 +97,7 @@ public record ClusterLayout(int masters, int replicasPerMaster, boolean joined) 
     @Override
     public String description() {
         if (!joined) {
+            // Do not reword: data directories store this text, and the edge module's DataDirectory matches it.
             return count(masters, "node") + " that make a cluster of their own accord";
         }
         return "a cluster of " + count(masters, "master") + " with " + count(replicasPerMaster, "replica") + " each";
