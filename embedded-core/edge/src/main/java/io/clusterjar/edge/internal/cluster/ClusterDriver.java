@@ -40,6 +40,8 @@ final class ClusterDriver {
 
     /** Leaves time for the ten round trips of a replica's handshake on a slow link. */
     private static final long RECONNECT_RETRY_MS = 15_000;
+    /** The node timeouts that gossip and other drivers get before this driver sends FORGET to their nodes. */
+    private static final int REMOTE_FORGET_PATIENCE = 3;
 
     /** Receives what the driver does. */
     interface Listener {
@@ -285,6 +287,9 @@ final class ClusterDriver {
                         listener.onStep(node, step.event(), step.followsLoss());
                     }
                     announce(step, node, seen);
+                } else if (forgetsUnknownNode(step, seen, local.keySet())
+                        && !isTooEarly(step.after(REMOTE_FORGET_PATIENCE), plan)) {
+                    send(step);
                 }
             } catch (IOException e) {
                 failure = failure == null
@@ -294,6 +299,20 @@ final class ClusterDriver {
             }
         }
         return failure;
+    }
+
+    /**
+     * Returns true if the step forgets a node of a replaced machine, which this machine's nodes do not know. Normally
+     * they forget it, and gossip spreads that. But gossip can omit a node that refuses connections, and machines whose
+     * peers still list it do not plan the step.
+     */
+    private static boolean forgetsUnknownNode(Step step, Observation seen, Set<Address> local) {
+        if (step.kind() != Kind.FORGET) {
+            return false;
+        }
+        String id = step.arguments().get(0);
+        return seen.lostNodes().stream().anyMatch(lost -> lost.id().equals(id) && !seen.isAbsent(lost))
+                && seen.reports().stream().noneMatch(node -> local.contains(node.address()) && node.entry(id) != null);
     }
 
     /** Informs the other nodes of a new role at once. They would otherwise need up to a node timeout to find out. */

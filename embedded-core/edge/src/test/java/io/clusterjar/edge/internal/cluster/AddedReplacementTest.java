@@ -26,13 +26,26 @@ class AddedReplacementTest {
     @ParameterizedTest
     @CsvSource({"2, 0, 0, 0", "1, 2, 15000, 1000"})
     void shouldAddNoShardWhenTheMachineIsAReplacement(int replicas, int caller, long downMs, long callDelayMs) {
-        formAndCrash(replicas);
+        formAndCrash(replicas, CrashMode.POWER_LOSS);
         site.run(downMs);
         site.setPeers(ADDED, 0, 2, ADDED);
         run.start(ADDED);
         site.run(callDelayMs);
 
         site.resize(caller, ADDED, true);
+
+        awaitHealth(3);
+    }
+
+    /** Gossip omits a node that refuses connections, so the replacement never learns its ID. */
+    @Test
+    void shouldReplaceAMachineWhenItsPortsRefuseConnections() {
+        formAndCrash(1, CrashMode.PROCESS);
+        site.run(15_000);
+        site.setPeers(ADDED, 0, 2, ADDED);
+        run.start(ADDED);
+
+        site.resize(0, ADDED, true);
 
         awaitHealth(3);
     }
@@ -64,15 +77,15 @@ class AddedReplacementTest {
         awaitHealth(3);
     }
 
-    private void formAndCrash(int replicas) {
+    private void formAndCrash(int replicas, CrashMode mode) {
         run = ResizedSite.growing(3, replicas);
         site = run.site;
         site.driversBackOff = true;
-        run.crash(DOWN, CrashMode.POWER_LOSS);
+        run.crash(DOWN, mode);
     }
 
     private void addWhileAListedMachineIsForgotten() {
-        formAndCrash(2);
+        formAndCrash(2, CrashMode.POWER_LOSS);
         run.addLastMachine();
         run.await(() -> site.health(0).reasonCodes().contains("RESIZING") ? "" : "the addition has not begun");
         restartWithoutTheDeadPeer(0);
