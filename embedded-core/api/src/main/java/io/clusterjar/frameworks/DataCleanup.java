@@ -6,10 +6,12 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.access.Handles;
 import io.clusterjar.engine.node.NodeData;
+import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.managed.ControlPlane;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Cleans up between tests without a reset, so that roles, parameters and Search indexes are kept. */
@@ -44,14 +46,8 @@ public final class DataCleanup {
         SavedIndexes indexes = new SavedIndexes(handle); // FLUSHALL drops them.
         try {
             deployment.atSafepoint(launcher::restoreClocks); // The waits have advanced the clock.
-            boolean hasData = deployment.usesRedisServer()
-                    ? replaceData(deployment, indexes)
-                    : deployment.callAtSafepoint(() -> replaceDataAtomically(deployment, indexes));
-            if (hasData || !indexes.isEmpty() || hasBlockedClientOnReplica(deployment)) {
-                handle.await().replicated();
-            }
+            replaceAndReplicate(handle, indexes);
             deployment.atSafepoint(() -> {
-                deployment.embeddedNodes().forEach(node -> node.data().onDataReset());
                 launcher.requests().recordingSwitch().clear();
                 deployment.chaos().clear();
                 launcher.clearTimeline("emptied");
@@ -59,12 +55,6 @@ public final class DataCleanup {
         } catch (RedisErrorException e) {
             reset(deployment, indexes); // FLUSHALL is renamed, or the nodes reject writes.
         }
-    }
-
-    private static boolean hasBlockedClientOnReplica(Deployment deployment) {
-        return deployment.embeddedNodes().stream()
-                .anyMatch(
-                        node -> node.data().hasBlockedClients() && !node.view().isMaster());
     }
 
     private static boolean converges(Deployment deployment) {
@@ -76,6 +66,37 @@ public final class DataCleanup {
         indexes.restoreAfterReset();
     }
 
+    /** Holds the blocked clients of replicas until those have the new data. */
+    private static void replaceAndReplicate(RedisDeployment handle, SavedIndexes indexes) {
+        Deployment deployment = Handles.deployment(handle);
+        List<NodeData> held = new ArrayList<>();
+        try {
+            boolean hasData = deployment.usesRedisServer()
+                    ? replaceData(deployment, indexes)
+                    : deployment.callAtSafepoint(() -> {
+                        for (RedisNode node : deployment.embeddedNodes()) {
+                            if (!node.view().isMaster() && node.data().hasBlockedClients()) {
+                                node.data().setBlockedClientsHeld(true);
+                                held.add(node.data());
+                            }
+                        }
+                        return replaceDataAtomically(deployment, indexes);
+                    });
+            if (hasData || !indexes.isEmpty() || !held.isEmpty()) {
+                handle.await().replicated();
+            }
+        } finally {
+            if (!held.isEmpty()) {
+                deployment.atSafepoint(() -> held.forEach(DataCleanup::release));
+            }
+        }
+    }
+
+    private static void release(NodeData data) {
+        data.onDataReset();
+        data.setBlockedClientsHeld(false);
+    }
+
     /** Hides the empty state from blocked clients. {@code XREADGROUP} would fail, although its group is restored. */
     private static boolean replaceDataAtomically(Deployment deployment, SavedIndexes indexes) {
         List<NodeData> masters = deployment.masters().stream()
@@ -85,7 +106,7 @@ public final class DataCleanup {
         try {
             return replaceData(deployment, indexes);
         } finally {
-            masters.forEach(data -> data.setBlockedClientsHeld(false));
+            masters.forEach(DataCleanup::release);
         }
     }
 

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,13 +43,14 @@ class BlockedReadAfterResetTest {
                 .replicas(1)
                 .initialData(data)
                 .start()) {
-            assertReadsAfter(redis::reset, redis, node);
-            assertReadsAfter(() -> DataCleanup.healAndFlush(redis), redis, node);
+            for (Runnable cleanup : List.<Runnable>of(redis::reset, () -> DataCleanup.healAndFlush(redis))) {
+                assertReadsAfter(cleanup, redis, node);
 
-            redis.node(0).execute("DEL", "news");
-            try (RespClient reader = block(redis, node, "news $")) {
-                redis.reset();
-                assertThat(addAndRead(redis, reader, "6-0")).doesNotContain("5-0");
+                redis.node(0).execute("DEL", "news");
+                try (RespClient reader = block(redis, node, "news $")) {
+                    cleanup.run();
+                    assertThat(addAndRead(redis, reader, "6-0")).doesNotContain("5-0");
+                }
             }
         }
     }
