@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,12 @@ class RequestsLikeNutcrackerTest {
                 "proxy",
                 ports -> new TwemproxyServer(
                         ports, "host", List.of(PoolConfig.of("pool0", values, lines)), new Address("127.0.0.1", 0)));
+    }
+
+    /** A key that the random requests have left could expire between the two requests of a comparison. */
+    @BeforeEach
+    void flush() {
+        SERVERS.forEach(server -> server.node(0).execute("FLUSHALL"));
     }
 
     @AfterAll
