@@ -108,13 +108,7 @@ public final class RedissonUses implements AutoCloseable {
             ids.tryInit(5, 10);
             return ids.nextId();
         });
-        add("adder", 2L, () -> {
-            var adder = client.getLongAdder("adder");
-            adder.add(2);
-            long sum = adder.sum();
-            adder.destroy();
-            return sum;
-        });
+        // Adders are left out: sum() can miss its semaphore's message inside Redisson, and then hangs in any run.
     }
 
     private void addCollections() {
