@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -247,6 +248,48 @@ class SkippedWriteTest {
             assertThat(edge.health().reasons().get(0))
                     .contains("SADDEX", "It needs Redis 8.12")
                     .doesNotContain("--server-version");
+        }
+    }
+
+    /** Valkey replicates {@code CLUSTER SETSLOT}, which a standalone replica rejects. */
+    @Test
+    void shouldReportNothingWhenTheFailedCommandsChangeNoData() throws IOException {
+        String setSlot = "CLUSTER SETSLOT 7 MIGRATING " + "b".repeat(40);
+
+        assertThat(skippedAfter(setSlot + ";MULTI;" + setSlot + ";EXEC;PUBLISH news;REPLCONF later option;GET"))
+                .isNull();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({
+        "SELECT 99, select",
+        "EXEC, exec",
+        "MULTI;SET a 1;PUBLISH news;EXEC, exec",
+        "EVALSHA 0000000000000000000000000000000000000000 0, evalsha",
+        "FCALL missing 0, fcall",
+        "FUNCTION LOAD text, function|load",
+        "SET a 1;PFCOUNT a, pfcount",
+        "CLUSTER FLUSHSLOT 7, cluster|flushslot",
+        "CLUSTER LATER, cluster",
+        "JSON.SET a $ 1, json.set"
+    })
+    void shouldReportAFailedCommandWhenItCanAffectData(String commands, String reported) throws IOException {
+        assertThat(skippedAfter(commands)).isEqualTo(reported);
+    }
+
+    /** Replicates commands that are separated by semicolons, and returns the one that the replica reports, or null. */
+    private String skippedAfter(String commands) throws IOException {
+        try (ScriptedUpstream central = new ScriptedUpstream();
+                EdgeRedis edge = replicaOf(central.port())
+                        .version(ServerVersion.VALKEY_9_1)
+                        .start()) {
+            central.send(ScriptedUpstream.rdb(11, ""));
+            for (String command : (commands + ";SET marker 1").split(";", -1)) {
+                central.replicate(RespWriter.request(command.split(" ", -1)));
+            }
+            await(edge, "the marker has arrived", () -> "1".equals(node(edge).execute("GET", "marker")));
+            return skippedCommand(edge);
         }
     }
 

@@ -344,7 +344,9 @@ public final class Dispatcher {
         client.completedAtRejection = client.completedCommands;
         replyError(client, rejection.textFor(exec));
         if (client.kind() == Caller.Kind.MASTER) {
-            dataset.onCommandSkipped(command == null ? "<unknown>" : command.name());
+            if (command == null || SkippedWrite.canAffectData(command.spec())) {
+                dataset.onCommandSkipped(command == null ? "<unknown>" : command.name());
+            }
             propagationErrors.fromMaster(client, command, rejection.textFor(exec));
             capture.onSkipped(client);
         }
@@ -630,7 +632,9 @@ public final class Dispatcher {
     private void onError(Request request, int start, boolean outermost) {
         capture.onError(request, start, outermost);
         if (request.caller().kind() == Caller.Kind.MASTER && !request.caller().isNested()) {
-            dataset.onCommandSkipped(request.command().name());
+            if (SkippedWrite.canAffectData(request.command().spec())) {
+                dataset.onCommandSkipped(request.command().name());
+            }
             propagationErrors.fromMaster(
                     request.client(),
                     request.client().lastCommand,

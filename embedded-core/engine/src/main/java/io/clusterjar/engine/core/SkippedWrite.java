@@ -1,5 +1,8 @@
 package io.clusterjar.engine.core;
 
+import io.clusterjar.engine.command.AclCategory;
+import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
@@ -7,8 +10,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first command from the master that has failed since the last full resync, on an edge machine without peers. A
- * site resyncs at once, and Redis keeps no such record. Confined to the node's thread.
+ * The first write from the master that has failed since the last full resync, on an edge machine without peers. A site
+ * resyncs at once, and Redis keeps no such record. Confined to the node's thread.
  *
  * <p>A file keeps the record across restarts. It has the format version and the command, as in {@code 1 msetex}. A
  * restart continues the stream, because a full resync could fail for ever on the types that the command has created. If
@@ -51,6 +54,22 @@ public final class SkippedWrite {
     /** Returns false if the replication ID of the stored data must be neither used nor saved. */
     public boolean allowsPartialResync() {
         return allowsPartialResync;
+    }
+
+    /**
+     * Returns true if the data can differ from the master's after this command has failed. A failed {@code SELECT} or
+     * {@code MULTI} affects the writes after it. A command of a module can change an index without the write flag.
+     */
+    static boolean canAffectData(CommandSpec spec) {
+        if (spec.has(CommandFlag.WRITE) || spec.module() != null) {
+            return true;
+        }
+        return switch (spec.name()) {
+            case "select", "reset", "pfcount", "debug", "cluster|reset" -> true;
+            default ->
+                !spec.has(CommandFlag.READONLY)
+                        && (spec.categories() & (AclCategory.SCRIPTING | AclCategory.TRANSACTION)) != 0;
+        };
     }
 
     void onCommandSkipped(String name) {
