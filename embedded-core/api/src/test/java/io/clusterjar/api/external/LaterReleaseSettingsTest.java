@@ -64,9 +64,21 @@ class LaterReleaseSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"json-legacy-rdb-depth-limit, no, Redis 8.12", "forkless-policy, require-fork, Valkey 9.2"})
+    void shouldNameTheReleaseOfADirectiveThatIsNotApplied(String name, String value, String release)
+            throws IOException {
+        Path file = file("redis.conf", name + " " + value + "\n");
+        try (EmbeddedRedis redis = redis().configFile(file).startStepped(1)) {
+            assertThat(redis.overriddenDirectives()).singleElement().asString().contains(name, release);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "hash-min-template-entries, 8, Redis 8.10",
         "cluster-bus-port-protected-mode, yes, Redis 8.12",
+        "json-legacy-rdb-depth-limit, yes, Redis 8.12",
+        "forkless-policy, other, Valkey 9.2",
         "repl-compression, yes, Valkey 9.2"
     })
     void shouldNameTheReleaseWhenALaterDirectiveWouldHaveAnEffect(String name, String value, String release)

@@ -45,6 +45,7 @@ public enum LaterRelease {
             directive stream-stats no
             directive tls-groups
             directive json-auto-create-deep-paths no
+            directive json-legacy-rdb-depth-limit no
             directive cluster-bus-port-protected-mode no
             command saddex sexpire spexpire sexpireat spexpireat sttl spttl sexpiretime spexpiretime spersist
             command zmove bzmove zmovemember bless bitrangeintarray
@@ -57,6 +58,7 @@ public enum LaterRelease {
             directive repl-compression no
             directive repl-throttling-enabled no
             directive forkless-infrastructure-enabled no
+            directive forkless-policy require-fork
             directive hotkeys-top-k 0
             directive hotkeys-sampling-percentage 1
             directive hotkeys-window-seconds 1
