@@ -122,7 +122,7 @@ class UnusualRdbTest {
     @CsvSource({
         "MODULE_DATA, the auxiliary data of the module type ReJSON-RL at byte 9",
         "SEARCH_DATA, 'Redis'' Search index definitions (type ft_index0, which clusterjar cannot read; repeat"
-                + " FT.CREATE for each index) at byte 9'",
+                + " FT.CREATE for each index, on a replica between CONFIG SET replica-read-only no and yes) at byte 9'",
         "KEY_METADATA, the module metadata of a key at byte 9",
         "EMPTY_SET, a key with an empty collection at byte 9",
         "SCRIPT, a cached Lua script at byte 9"
