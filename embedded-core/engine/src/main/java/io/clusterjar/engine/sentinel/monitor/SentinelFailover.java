@@ -199,25 +199,35 @@ final class SentinelFailover {
         linkManager.forceHello(master);
     }
 
+    /**
+     * The timer run that ends a failover also closes the connections, so Redis never sends the commands of that run. It
+     * only logs their events. Such a replica follows the old master until {@code +fix-slave-config}.
+     */
     private void reconfigureReplicas(MonitoredMaster master) {
         KnownReplica newMaster = master.promoted;
-        if (newMaster != null) {
-            long inProgress = master.replicas.values().stream()
-                    .filter(KnownReplica::isReconfiguring)
-                    .count();
-            for (KnownReplica replica : master.replicas.values()) {
-                if (inProgress >= master.parallelSyncs) {
-                    break;
-                }
-                if (!replica.promoted && !replica.reconfDone && reconfigure(replica, newMaster)) {
-                    inProgress++;
-                }
+        if (newMaster == null) {
+            return;
+        }
+        long inProgress = master.replicas.values().stream()
+                .filter(KnownReplica::isReconfiguring)
+                .count();
+        List<KnownReplica> queued = new ArrayList<>();
+        for (KnownReplica replica : master.replicas.values()) {
+            if (inProgress + queued.size() >= master.parallelSyncs) {
+                break;
+            }
+            if (!replica.promoted && !replica.reconfDone && startReconfiguration(replica, newMaster)) {
+                queued.add(replica);
             }
         }
-        endIfDone(master);
+        endIfDone(master, newMaster);
+        if (master.state != FailoverState.UPDATE_CONFIG) {
+            queued.forEach(replica -> linkManager.replicateFrom(replica, newMaster.address));
+        }
     }
 
-    private boolean reconfigure(KnownReplica replica, KnownReplica newMaster) {
+    /** Returns true if the replica is due for {@code SLAVEOF}. */
+    private boolean startReconfiguration(KnownReplica replica, KnownReplica newMaster) {
         if (replica.reconfSent && state.nowMs() - replica.reconfSentMs > state.time(Timing.SLAVE_RECONF_TIMEOUT)) {
             events.notice("-slave-reconf-sent-timeout", replica);
             replica.reconfSent = false;
@@ -226,7 +236,7 @@ final class SentinelFailover {
         if (replica.isReconfiguring() || replica.link.disconnected) {
             return false;
         }
-        if (!linkManager.replicateFrom(replica, newMaster.address)) {
+        if (replica.address.hasSameIpAndPort(newMaster.address)) { // the new master under another name
             replica.reconfDone = true;
             return false;
         }
@@ -236,9 +246,8 @@ final class SentinelFailover {
         return true;
     }
 
-    private void endIfDone(MonitoredMaster master) {
-        KnownReplica newMaster = master.promoted;
-        if (newMaster == null || newMaster.subjectivelyDown) {
+    private void endIfDone(MonitoredMaster master, KnownReplica newMaster) {
+        if (newMaster.subjectivelyDown) {
             return;
         }
         boolean timedOut = isTimedOut(master);
@@ -252,16 +261,15 @@ final class SentinelFailover {
             master.setFailoverState(FailoverState.UPDATE_CONFIG, state.nowMs());
         }
         if (timedOut) {
-            reconfigureRemaining(master, newMaster);
+            logRemaining(master, newMaster);
         }
     }
 
-    private void reconfigureRemaining(MonitoredMaster master, KnownReplica newMaster) {
+    private void logRemaining(MonitoredMaster master, KnownReplica newMaster) {
         for (KnownReplica replica : master.replicas.values()) {
             boolean handled = replica.promoted || replica.reconfDone || replica.reconfSent;
-            if (!handled && !replica.link.disconnected && linkManager.replicateFrom(replica, newMaster.address)) {
+            if (!handled && !replica.link.disconnected && !replica.address.hasSameIpAndPort(newMaster.address)) {
                 events.notice("+slave-reconf-sent-be", replica);
-                replica.reconfSent = true;
             }
         }
     }
