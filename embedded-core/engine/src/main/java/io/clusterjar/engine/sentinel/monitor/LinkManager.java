@@ -113,6 +113,10 @@ final class LinkManager {
 
     /** Handles a Pub/Sub message. This sentinel's own hello only counts as link activity. */
     private void onMessage(InstanceLink link, RespValue message) {
+        if (message instanceof RespValue.ErrorReply error && error.text().startsWith("NOAUTH")) {
+            link.closePubSub(); // the instance is "disconnected" until the next attempt
+            return;
+        }
         link.lastMessageMs = state.nowMs();
         String text = SentinelReplies.pubSubPayload(message);
         if (text != null && !text.contains(state.id)) {

@@ -56,6 +56,25 @@ class SentinelAccessTest {
     }
 
     @Test
+    void shouldFlagAMasterAsDisconnectedWhileItRefusesThePassword() {
+        try (EmbeddedSentinel redis = group().password("current").startStepped(1)) {
+            SentinelNode sentinel = redis.sentinel(0);
+
+            sentinel.execute("SENTINEL", "SET", "mymaster", "auth-pass", "outdated");
+            redis.clock().advance(Duration.ofSeconds(3));
+            assertThat(sentinel.execute("SENTINEL", "MASTER", "mymaster"))
+                    .asString()
+                    .contains("disconnected");
+
+            sentinel.execute("SENTINEL", "SET", "mymaster", "auth-pass", "current");
+            redis.clock().advance(Duration.ofSeconds(3));
+            assertThat(sentinel.execute("SENTINEL", "MASTER", "mymaster"))
+                    .asString()
+                    .doesNotContain("disconnected");
+        }
+    }
+
+    @Test
     void shouldKeepABinaryPasswordAcrossRestarts() {
         byte[] password = {(byte) 0xff, ' ', (byte) 0xfe};
         try (EmbeddedSentinel redis = group().sentinels(1).startStepped(1)) {
