@@ -141,6 +141,14 @@ public final class Await {
      * <p>A standalone deployment has converged when each master, or a replica that replaced it, is running, and every
      * running replica is in sync with a running master.
      *
+     * <p>With {@code min-replicas-to-write}, this also waits until each master accepts writes, provided that its
+     * required replicas are in sync. After a black hole, their acknowledgements can arrive many seconds after their
+     * data. That part is skipped while a fault of the servers or their links is active, other than a crash or a pause.
+     * It is also skipped if the clock is frozen or slowed, except with {@link #fastForward()}.
+     *
+     * <p>With Sentinel, every running replica must follow the current master. As in Redis, one that has missed a
+     * failover does so only after {@code failover-timeout}, by default three minutes. Use {@link #fastForward()}.
+     *
      * <p>An isolated node is still running, so this can return before the other nodes detect a network fault. Use
      * {@code masterOf(key).isNot(master)} to wait for the failover of an isolated master.
      */

@@ -33,7 +33,7 @@ public final class DataCleanup {
         await.until("all sleeping nodes to resume", () -> handle.faults().isEmpty());
         deployment.atSafepoint(
                 () -> deployment.embeddedNodes().forEach(node -> node.data().endClientPause()));
-        if (!converges(deployment)) { // For example, a cluster node has lost its configuration.
+        if (!deployment.topology().tryConverge()) { // For example, a cluster node has lost its configuration.
             reset(deployment, new SavedIndexes(handle));
             return;
         }
@@ -56,10 +56,6 @@ public final class DataCleanup {
         } catch (RedisErrorException e) {
             reset(deployment, indexes); // FLUSHALL is renamed, or the nodes reject writes.
         }
-    }
-
-    private static boolean converges(Deployment deployment) {
-        return deployment.await().fastForward().tryUntil(deployment.topology()::converged);
     }
 
     private static void reset(Deployment deployment, SavedIndexes indexes) {

@@ -5,6 +5,7 @@ import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.access.Handles;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.internal.deployment.Deployment;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,7 +46,8 @@ final class ConvergenceCheck {
 
     private @Nullable String findProblem() {
         RedisDeployment deployment = run.deployment();
-        boolean cluster = Handles.deployment(deployment).topology().isCluster();
+        Deployment internal = Handles.deployment(deployment);
+        boolean cluster = internal.topology().isCluster();
         if (!run.unhealedFaults().isEmpty()) {
             return "faults are still being repaired: " + run.unhealedFaults();
         }
@@ -54,7 +56,7 @@ final class ConvergenceCheck {
                 return node + " is not running"; // blocked on a slow disk, or has just exited
             }
         }
-        if (!deployment.isConverged()) {
+        if (!internal.query(internal.topology()::isConsistent)) { // no write follows, so NOREPLICAS does not matter
             return (cluster ? "the nodes do not agree on the slots, or " : "") + "replicas are behind their masters";
         }
         Map<Long, ClusterNode> epochs = new LinkedHashMap<>();

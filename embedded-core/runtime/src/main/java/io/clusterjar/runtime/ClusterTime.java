@@ -304,6 +304,11 @@ public final class ClusterTime {
         return frozen || speed == 0;
     }
 
+    /** Returns true if a wait lets at least as much cluster time pass as its timeout. Called at a safepoint. */
+    public boolean keepsUpWithWaits() {
+        return !runtime.followsRealTime() || activeAdvances > 0 || anchor.speed >= 1;
+    }
+
     /**
      * Advances by {@code duration} as fast as possible, running all due events in order. Real clients are served in
      * between.

@@ -145,7 +145,7 @@ public final class ClusterTopology extends DeploymentTopology {
     }
 
     @Override
-    public boolean converged() {
+    public boolean isConsistent() {
         return hasConsistentSlotMap()
                 && nodes().stream().noneMatch(node -> node.managedNode().hasOpenSlots())
                 && replicated()

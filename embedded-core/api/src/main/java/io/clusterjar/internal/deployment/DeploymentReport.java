@@ -5,6 +5,7 @@ import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.ProcessExit;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.report.ClockOffsets;
@@ -186,6 +187,14 @@ public final class DeploymentReport {
                 && node.isRunning()
                 && node.master().filter(master -> !master.isMaster()).isPresent()) {
             out.append(" (a replica of a replica cannot be elected; send it CLUSTER REPLICATE)");
+        }
+        if (node.deployment().topology().hasMissedFailover(node)) {
+            out.append(" (wrong master, as after a missed failover: a sentinel corrects it only after")
+                    .append(" failover-timeout, which await().fastForward() skips)");
+        }
+        GoodReplicas replicas = node.goodReplicas();
+        if (replicas.areTooFew()) {
+            out.append(" (NOREPLICAS: good replicas " + replicas.good() + ", required " + replicas.required() + ")");
         }
         if (inCluster) {
             out.append(" epoch ").append(status.configEpoch()).append('/').append(status.currentEpoch());

@@ -100,7 +100,22 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
     }
 
     /** Returns true if all running servers agree on the masters and the replicas are in sync. */
-    public abstract boolean converged();
+    public abstract boolean isConsistent();
+
+    /** Returns true if the deployment is consistent, and its masters count their replicas as good again. */
+    public final boolean converged() {
+        return isConsistent() && !AwaitedReplicas.exist(deployment);
+    }
+
+    /** Returns true if a replica follows a former master, and only a sentinel's late correction will change that. */
+    public boolean hasMissedFailover(Server node) {
+        return false;
+    }
+
+    /** Makes a healed deployment converge quickly, and advances the clock for that. Returns false on timeout. */
+    public boolean tryConverge() {
+        return deployment.await().fastForward().tryUntil(this::converged);
+    }
 
     /** Returns true if the whole configured topology is available to clients. */
     abstract boolean isReady();

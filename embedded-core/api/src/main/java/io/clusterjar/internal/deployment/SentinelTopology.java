@@ -1,8 +1,12 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.engine.port.net.Address;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Named masters with their replicas, and the sentinels that monitor them. */
@@ -119,7 +123,13 @@ public final class SentinelTopology extends DeploymentTopology {
 
     /** Requires that the sentinels agree on each master, suspect no running node, and that replicas are in sync. */
     @Override
-    public boolean converged() {
+    public boolean isConsistent() {
+        return agreeOnMasters()
+                && nodes().stream().filter(Server::isRunning).noneMatch(this::isUnconverged)
+                && replicated();
+    }
+
+    private boolean agreeOnMasters() {
         for (String name : names) {
             Server master = masterOrNull(name);
             if (master == null) {
@@ -133,18 +143,74 @@ public final class SentinelTopology extends DeploymentTopology {
                 }
             }
         }
-        return nodes().stream().filter(Server::isRunning).noneMatch(this::isUnconverged) && replicated();
+        return true;
+    }
+
+    @Override
+    public boolean hasMissedFailover(Server node) {
+        return correctMasterOrNull(node) != null;
+    }
+
+    /** Returns the address that the sentinels will send to a replica of the wrong master, or null if none is due. */
+    private @Nullable Address correctMasterOrNull(Server node) {
+        if (!node.isRunning() || node.isMaster() || replicatesReportedMaster(node) || !agreeOnMasters()) {
+            return null;
+        }
+        return sentinels.stream()
+                .filter(Server::isRunning)
+                .flatMap(sentinel -> sentinel.sentinel().masterOfReplica(node, names).stream())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Corrects the replicas that have missed a failover, because playing {@code failover-timeout} takes too long. */
+    @Override
+    public boolean tryConverge() {
+        Set<Server> corrected = new HashSet<>();
+        while (deployment
+                .await()
+                .fastForward()
+                .tryUntil(() -> converged() || nextToCorrect(corrected).isPresent())) {
+            Optional<Server> next = deployment.query(() -> nextToCorrect(corrected));
+            if (next.isEmpty()) {
+                return super.tryConverge();
+            }
+            corrected.add(next.get());
+            deployment.atSafepoint(() -> correct(next.get()));
+        }
+        return false;
+    }
+
+    private Optional<Server> nextToCorrect(Set<Server> corrected) {
+        return nodes().stream()
+                .filter(node -> !corrected.contains(node) && hasMissedFailover(node))
+                .findFirst();
+    }
+
+    private void correct(Server replica) {
+        Address master = correctMasterOrNull(replica);
+        if (master == null) {
+            return;
+        }
+        try {
+            var unused = replica.administer("REPLICAOF", master.host(), Integer.toString(master.port()));
+        } catch (RedisErrorException e) { // it is loading or busy
+            deployment.note(replica.name() + " rejected REPLICAOF, so a sentinel will correct it: " + e.getMessage());
+        }
     }
 
     /** Returns true if a node is suspected, or is neither a reported master nor the replica of one. */
     private boolean isUnconverged(Server node) {
         boolean isReportedMaster = names.stream().anyMatch(name -> masterOrNull(name) == node);
-        boolean replicatesReportedMaster = node.master()
-                .filter(master -> names.stream().anyMatch(name -> masterOrNull(name) == master))
-                .isPresent();
-        return !isReportedMaster && !replicatesReportedMaster
+        return !isReportedMaster && !replicatesReportedMaster(node)
                 || sentinels.stream()
                         .anyMatch(sentinel ->
                                 sentinel.isRunning() && sentinel.sentinel().suspects(node));
+    }
+
+    private boolean replicatesReportedMaster(Server node) {
+        return node.master()
+                .filter(master -> names.stream().anyMatch(name -> masterOrNull(name) == master))
+                .isPresent();
     }
 }

@@ -60,6 +60,19 @@ public final class SentinelView {
                 .orElse(null);
     }
 
+    /** Returns the announced address of the master, among {@code names}, under which this sentinel lists a replica. */
+    Optional<Address> masterOfReplica(Server node, List<String> names) {
+        return query(
+                stateMachine -> stateMachine.masters().stream()
+                        .filter(master -> names.contains(master.name())
+                                && master.replicas().stream().anyMatch(replica -> nodeAt(replica.address()) == node))
+                        .map(master -> new Address(
+                                stateMachine.announcedHost(master.address()),
+                                master.address().port()))
+                        .findFirst(),
+                Optional.empty());
+    }
+
     public long configEpochOf(String master) {
         return queryMaster(master, MonitoredMaster::configEpoch, 0L);
     }

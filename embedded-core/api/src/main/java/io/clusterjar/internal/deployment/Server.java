@@ -19,6 +19,7 @@ import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.protocol.RespValue;
+import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.internal.InternalCalls;
 import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.ManagedNode;
@@ -250,6 +251,13 @@ public final class Server {
 
     public long replicationOffset() {
         return status().offset();
+    }
+
+    /** Returns the counts for {@code min-replicas-to-write}. Only a running master requires replicas. */
+    public GoodReplicas goodReplicas() {
+        return deployment.queryEvenIfClosed(() -> isRunning() && isRedisNode() && isMaster()
+                ? managedNode.dataNode().goodReplicas()
+                : GoodReplicas.NOT_REQUIRED);
     }
 
     public String replicationId() {

@@ -80,7 +80,7 @@ public final class StandaloneTopology extends DeploymentTopology {
     }
 
     @Override
-    public boolean converged() {
+    public boolean isConsistent() {
         return masterOrNull("") != null
                 && everyGroupHasRunningNode()
                 && followManagedMaster()

@@ -14,6 +14,7 @@ import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.engine.port.net.Transport;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
 import java.io.IOException;
@@ -149,6 +150,11 @@ final class ExternalNode extends RemoteNode {
     @Override
     ServerReport report() {
         return controller.report();
+    }
+
+    @Override
+    public GoodReplicas goodReplicas() {
+        return controller.goodReplicas();
     }
 
     @Override

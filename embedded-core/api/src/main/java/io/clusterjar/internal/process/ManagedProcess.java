@@ -7,6 +7,7 @@ import io.clusterjar.engine.node.ProcessExit;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
@@ -314,5 +315,11 @@ final class ManagedProcess {
             report = controller.report();
         }
         return report;
+    }
+
+    GoodReplicas goodReplicas() {
+        return suspended || process == null || controller == null
+                ? GoodReplicas.NOT_REQUIRED
+                : controller.goodReplicas();
     }
 }

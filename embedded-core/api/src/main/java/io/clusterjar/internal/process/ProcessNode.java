@@ -18,6 +18,7 @@ import io.clusterjar.engine.port.net.Transport;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.internal.client.SocketConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -320,6 +321,11 @@ final class ProcessNode extends RemoteNode {
     @Override
     ServerReport report() {
         return server.report();
+    }
+
+    @Override
+    public GoodReplicas goodReplicas() {
+        return server.goodReplicas();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
+import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
 import java.io.IOException;
@@ -251,6 +252,36 @@ final class ServerController {
         reportedNs = startNs;
         reportedTraffic = startTraffic;
         unreachable = false;
+    }
+
+    /** Asks the server, because it counts its good replicas only once per second. */
+    GoodReplicas goodReplicas() {
+        ServerReport current = report();
+        if (current.goodReplicas().isEmpty()) {
+            return GoodReplicas.NOT_REQUIRED;
+        }
+        int good = current.goodReplicas().getAsInt();
+        List<Long> lags = current.onlineLagsSeconds();
+        // If the parameter is hidden, any of the online replicas may be required.
+        int required = numberOr("min-replicas-to-write", Math.max(1, lags.size()));
+        long recentMs = GoodReplicas.recentMs(numberOr("min-replicas-max-lag", 0));
+        long recent = lags.stream().filter(lag -> lag * 1000 <= recentMs).count();
+        return new GoodReplicas(required, good, (int) Math.min(good, recent));
+    }
+
+    /** Returns a parameter, or {@code fallback} if the server does not respond or forbids {@code CONFIG GET}. */
+    private int numberOr(String parameter, int fallback) {
+        if (closed) {
+            return fallback;
+        }
+        try {
+            Object reply = toJava(call(REPORT_TIMEOUT_MS, channel -> channel.require("CONFIG", "GET", parameter)));
+            return reply instanceof List<?> pair && pair.size() == 2
+                    ? Integer.parseInt(String.valueOf(pair.get(1)))
+                    : fallback;
+        } catch (IOException e) {
+            return fallback;
+        }
     }
 
     boolean isUnreachable() {

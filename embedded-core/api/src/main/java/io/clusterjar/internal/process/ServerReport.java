@@ -8,25 +8,32 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The state of a server, parsed from its {@code INFO} and {@code CLUSTER} replies.
  *
  * @param owners the slot ranges of each known master, in order
  * @param openSlots true if a slot is migrating or importing
- * @param replicasOnline true if at least one replica is online
+ * @param onlineLagsSeconds the lag of each online replica
+ * @param goodReplicas {@code min_slaves_good_slaves}, which is absent without {@code min-replicas-to-write}
  * @param replicationId {@code master_replid}
  */
 record ServerReport(
         NodeStatus status,
         Map<Address, List<SlotSpan>> owners,
         boolean openSlots,
-        boolean replicasOnline,
+        List<Long> onlineLagsSeconds,
+        OptionalInt goodReplicas,
         String replicationId) {
     /** The state before the first reply. */
-    static final ServerReport NONE = new ServerReport(NodeStatus.NONE, Map.of(), false, false, "");
+    static final ServerReport NONE =
+            new ServerReport(NodeStatus.NONE, Map.of(), false, List.of(), OptionalInt.empty(), "");
+
+    private static final Pattern ONLINE_REPLICA = Pattern.compile("state=online,.*\\blag=(-?\\d+)");
 
     /**
      * Parses the replies.
@@ -59,16 +66,29 @@ record ServerReport(
                 nodes.isEmpty() || "ok".equals(state.get("cluster_state")),
                 summary.suspected,
                 summary.failed);
-        boolean online = fields.entrySet().stream()
-                .anyMatch(field ->
-                        field.getKey().startsWith("slave") && field.getValue().contains("state=online"));
+        List<Long> lags = ONLINE_REPLICA
+                .matcher(info)
+                .results()
+                .map(line -> Long.parseLong(line.group(1)))
+                .toList();
+        String good = fields.get("min_slaves_good_slaves");
         return new ServerReport(
-                status, summary.owners, summary.openSlots, online, fields.getOrDefault("master_replid", ""));
+                status,
+                summary.owners,
+                summary.openSlots,
+                lags,
+                good == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(good)),
+                fields.getOrDefault("master_replid", ""));
+    }
+
+    boolean replicasOnline() {
+        return !onlineLagsSeconds.isEmpty();
     }
 
     /** Returns a copy without replication progress, so that an unresponsive server never appears to be in sync. */
     ServerReport withoutProgress() {
-        return new ServerReport(status.withUnknownOffset(), owners, openSlots, false, replicationId);
+        return new ServerReport(
+                status.withUnknownOffset(), owners, openSlots, List.of(), OptionalInt.empty(), replicationId);
     }
 
     static Map<String, String> fields(String text) {

@@ -71,10 +71,17 @@ public final class DeploymentSummary {
         });
     }
 
-    /** Prefers the nodes that are down, have changed their role or are named by a fault, then the masters. */
+    /**
+     * Prefers the nodes whose line explains an outage, then those that are down, have changed their role or are named by
+     * a fault, then the masters.
+     */
     private static int priority(Server server, Set<String> changedRoles, Set<String> faultWords) {
         boolean isMaster = server.isRedisNode() && server.isMaster();
-        return (server.isRunning() ? 0 : 8)
+        boolean explainsOutage = server.isRedisNode()
+                && (server.goodReplicas().areTooFew()
+                        || server.deployment().topology().hasMissedFailover(server));
+        return (explainsOutage ? 16 : 0)
+                + (server.isRunning() ? 0 : 8)
                 + (changedRoles.contains(server.name()) ? 4 : 0)
                 + (faultWords.contains(server.name()) ? 2 : 0)
                 + (isMaster ? 1 : 0);

@@ -2,6 +2,7 @@ package io.clusterjar.engine.node;
 
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
+import io.clusterjar.engine.replication.GoodReplicas;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,14 @@ public interface RedisInstance extends CommandServer {
     NodeStatus status();
 
     String replicationId();
+
+    /** Returns the replicas that this node counts for {@code min-replicas-to-write} while it is a master. */
+    GoodReplicas goodReplicas();
+
+    /** Returns true if the node is known not to run its cron, after {@code DEBUG PAUSE-CRON}. */
+    default boolean isCronPaused() {
+        return false;
+    }
 
     /** Returns how the node's own process has ended by itself, or null. */
     default @Nullable ProcessExit exit() {

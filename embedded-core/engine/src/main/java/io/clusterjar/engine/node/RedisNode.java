@@ -13,6 +13,7 @@ import io.clusterjar.engine.intercept.RequestRules;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.recording.NodeRecorder;
+import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.engine.site.election.Admission;
 import java.util.List;
 import java.util.Objects;
@@ -413,6 +414,16 @@ public final class RedisNode implements RedisInstance {
     @Override
     public NodeStatus status() {
         return view.status();
+    }
+
+    @Override
+    public GoodReplicas goodReplicas() {
+        return parts.replication.countGoodReplicas();
+    }
+
+    @Override
+    public boolean isCronPaused() {
+        return parts.engine.execution().isCronPaused();
     }
 
     @Override

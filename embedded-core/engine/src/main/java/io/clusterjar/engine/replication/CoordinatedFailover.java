@@ -120,7 +120,7 @@ final class CoordinatedFailover {
             if (replica == null || to == null) {
                 throw new CommandError("ERR FAILOVER target HOST and PORT is not a replica.");
             }
-            if (!replica.isOnline()) {
+            if (!replication.replicas().isReportedOnline(replica)) {
                 throw new CommandError("ERR FAILOVER target replica is not online.");
             }
         }

@@ -35,7 +35,6 @@ final class ReplicaLink {
         }
     }
 
-    private static final long MILLIS_PER_SECOND = 1000;
     private static final int PIECE_BYTES = 256 * 1024;
 
     private final Connection connection;
@@ -87,6 +86,11 @@ final class ReplicaLink {
 
     boolean isOnline() {
         return state == State.ONLINE;
+    }
+
+    /** Returns true from the end of a diskless transfer until the first ACK, which starts the stream. */
+    boolean awaitsFirstAck() {
+        return state == State.TRANSFER && transfer == null && !rdbOnly && stream.queuedBytes() == 0;
     }
 
     int port() {
@@ -198,9 +202,9 @@ final class ReplicaLink {
         return ackTimeMs;
     }
 
-    /** Returns the time since the last acknowledgement as Redis computes it: a difference of whole seconds. */
-    long lagSeconds(long nowMs) {
-        return nowMs / MILLIS_PER_SECOND - ackTimeMs / MILLIS_PER_SECOND;
+    /** Returns the time of the last acknowledgement or, while the replica loads its snapshot, of its last newline. */
+    long ackOrNewlineTimeMs() {
+        return transferStarted && !ackedAfterTransfer ? Math.max(ackTimeMs, connection.lastActiveMs()) : ackTimeMs;
     }
 
     long waitingSinceMs() {

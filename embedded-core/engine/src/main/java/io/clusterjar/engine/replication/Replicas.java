@@ -131,17 +131,46 @@ final class Replicas implements SnapshotWriter.IdleListener {
         return online;
     }
 
+    /**
+     * Returns true if {@code INFO} and {@code ROLE} report the replica as online. As in Redis, that includes one that
+     * loads its snapshot. On an edge machine it does not, because that replica holds no usable copy.
+     */
+    boolean isReportedOnline(ReplicaLink link) {
+        return link.isOnline() || (replication.guard() == null && link.awaitsFirstAck());
+    }
+
+    /** Returns the lag as Redis computes it: a difference of whole seconds. An edge machine ignores newlines. */
+    long lagSeconds(ReplicaLink link, long nowMs) {
+        return nowMs / 1000 - (replication.guard() == null ? link.ackOrNewlineTimeMs() : link.ackTimeMs()) / 1000;
+    }
+
     /** Returns the number of online replicas within {@code min-replicas-max-lag}. */
     int countGood() {
         long maxLagSeconds = replication.config().number(ConfigKey.MIN_REPLICAS_MAX_LAG);
         long nowMs = replication.nowMs();
         int good = 0;
         for (ReplicaLink link : links) {
-            if (link.isOnline() && link.lagSeconds(nowMs) <= maxLagSeconds) {
+            if (isReportedOnline(link) && lagSeconds(link, nowMs) <= maxLagSeconds) {
                 good++;
             }
         }
         return good;
+    }
+
+    GoodReplicas goodReplicas() {
+        int required = replication.config().integer(ConfigKey.MIN_REPLICAS_TO_WRITE);
+        long maxLagSeconds = replication.config().number(ConfigKey.MIN_REPLICAS_MAX_LAG);
+        if (required == 0 || maxLagSeconds == 0) {
+            return GoodReplicas.NOT_REQUIRED;
+        }
+        int recent = 0;
+        for (ReplicaLink link : links) {
+            if (link.isOnline() && replication.nowMs() - link.ackTimeMs() <= GoodReplicas.recentMs(maxLagSeconds)) {
+                recent++;
+            }
+        }
+        int good = countGood();
+        return new GoodReplicas(required, good, Math.min(good, recent));
     }
 
     int countAcked(long offset) {

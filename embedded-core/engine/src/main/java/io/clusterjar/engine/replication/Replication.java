@@ -374,6 +374,11 @@ public final class Replication
         return enabled ? replicas.countGood() : Integer.MAX_VALUE; // a maximum lag of 0 disables the check
     }
 
+    /** Returns the counts behind {@link #goodReplicas}, for waits and reports. */
+    public GoodReplicas countGoodReplicas() {
+        return replicas.goodReplicas();
+    }
+
     /** Returns true on a replica, which relays its master's stream and does not propagate local writes. */
     @Override
     public boolean isIdle() {

@@ -232,7 +232,7 @@ public final class ReplicationCommands implements CommandGroup {
         if (master == null) {
             List<ReplicaLink> online = new ArrayList<>();
             for (ReplicaLink link : replication.replicas().attached()) {
-                if (link.isOnline()) {
+                if (replication.replicas().isReportedOnline(link)) {
                     online.add(link);
                 }
             }

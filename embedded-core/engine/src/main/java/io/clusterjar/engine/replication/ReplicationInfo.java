@@ -24,11 +24,13 @@ final class ReplicationInfo {
         int index = 0;
         long nowMs = replication.nowMs();
         for (ReplicaLink link : replicas.attached()) {
-            long lag = link.isOnline() ? link.lagSeconds(nowMs) : 0;
+            boolean online = replicas.isReportedOnline(link);
+            ReplicaLink.State state = online ? ReplicaLink.State.ONLINE : link.state();
+            long lag = online ? replicas.lagSeconds(link, nowMs) : 0;
             out.add(
                     "slave" + index++,
-                    "ip=" + link.ipFor(out.client()) + ",port=" + link.portFor(out.client()) + ",state="
-                            + link.state().label() + ",offset=" + link.ackOffset() + ",lag=" + lag);
+                    "ip=" + link.ipFor(out.client()) + ",port=" + link.portFor(out.client()) + ",state=" + state.label()
+                            + ",offset=" + link.ackOffset() + ",lag=" + lag);
         }
         out.add("master_failover_state", replication.failover().state().label());
         ReplicationState replState = replication.replState();
