@@ -11,19 +11,22 @@ final class ReplicaReplacement {
     private final Deployment deployment;
     private final Server node;
     private final String lostId;
+    private final Server formerMaster;
     private boolean restarted;
     private boolean joined;
 
-    /** Must be called before the node is lost, to capture its ID. */
+    /** Must be called before the node is lost, to capture its ID and its master. */
     ReplicaReplacement(Deployment deployment, Server node) {
         this.deployment = deployment;
         this.node = node;
         this.lostId = node.id();
+        this.formerMaster = node.topOfChain();
     }
 
     /** Takes the next step, and returns true when the replacement is complete. */
     boolean advance() {
         if (!restarted) {
+            deployment.replicasOf(node).forEach(this::reattach); // before they can copy the empty node
             restarted =
                     NodeFaults.tryStart(node, () -> deployment.nodeController().restart(node, true));
             return false;
@@ -39,11 +42,31 @@ final class ReplicaReplacement {
         for (Server other : deployment.nodes()) {
             if (!other.isRunning()) {
                 forgotten = false;
-            } else if (other.knows(lostId)) {
-                forgotten &= RetryingRepair.tryCommand(other, "CLUSTER", "FORGET", lostId);
+            } else if (other.knows(lostId) && !RetryingRepair.tryCommand(other, "CLUSTER", "FORGET", lostId)) {
+                forgotten = false;
+                reattach(other); // a replica cannot forget its master
             }
         }
         return forgotten;
+    }
+
+    /**
+     * Gives a sub-replica of the lost node another master, in the same shard if that still exists. A replica that
+     * still sees slots on the lost node follows their new owner by itself.
+     */
+    private void reattach(Server follower) {
+        if (!deployment.topology().isCluster()
+                || !follower.isRunning()
+                || follower.isMaster()
+                || follower.inspector().slotCountOf(lostId) > 0) {
+            return;
+        }
+        Optional.of(formerMaster)
+                .filter(deployment.nodes()::contains)
+                .map(Server::topOfChain)
+                .filter(top -> top.isMaster() && !top.slots().isEmpty())
+                .or(this::masterWithFewestReplicas)
+                .ifPresent(master -> RetryingRepair.tryCommand(follower, "CLUSTER", "REPLICATE", master.id()));
     }
 
     private boolean tryJoin() {

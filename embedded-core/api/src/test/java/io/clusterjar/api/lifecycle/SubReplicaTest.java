@@ -11,8 +11,11 @@ import io.clusterjar.ServerVersion;
 import io.clusterjar.check.Invariants;
 import io.clusterjar.frameworks.DataCleanup;
 import io.clusterjar.simulation.Simulation;
+import io.clusterjar.simulation.plan.FaultSpec;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** As in Redis, a replica that has missed a failover can go on replicating from the demoted master. */
 class SubReplicaTest {
@@ -119,6 +122,46 @@ class SubReplicaTest {
             assertThat(cluster.replicas())
                     .allMatch(replica ->
                             replica.master().filter(ClusterNode::isMaster).isPresent());
+        }
+    }
+
+    @Test
+    void shouldReassignTheEndOfTheChainWhenItsMiddleIsRemoved() {
+        try (EmbeddedCluster cluster = chain(builder().startStepped(1))) {
+            ClusterNode follower = cluster.node(6);
+
+            cluster.removeNode(cluster.node(0));
+
+            cluster.await().converged();
+            assertThat(follower.master().filter(ClusterNode::isMaster)).isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheEndOfTheChainInItsShardWhenItsMiddleIsWiped(boolean followerIsDown) {
+        try (EmbeddedCluster cluster = chain(builder().startStepped(1))) {
+            cluster.client().set(KEY, "1");
+            cluster.await().replicated();
+            ClusterNode follower = cluster.node(6);
+            String lostId = cluster.node(0).id();
+            Fault wipe = cluster.inject(FaultSpec.parse("wipe node-1"));
+            if (followerIsDown) {
+                follower.crash();
+            }
+
+            wipe.close();
+            if (followerIsDown) {
+                cluster.clock().advance(Duration.ofSeconds(5));
+                follower.restart();
+            }
+
+            cluster.await().until("the repair", () -> !wipe.isActive());
+            cluster.await().converged();
+            assertThat(follower.master()).contains(cluster.node(3));
+            assertThat(follower.keyCount()).isOne();
+            assertThat(cluster.nodes())
+                    .noneMatch(node -> node.execute("CLUSTER", "NODES").toString().contains(lostId));
         }
     }
 
