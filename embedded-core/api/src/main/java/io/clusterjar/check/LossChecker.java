@@ -24,10 +24,10 @@ import java.util.Objects;
  *   <li>The write may have executed within the window of the {@link LossContract}.
  * </ul>
  *
- * <p>A replaced master that restarts in isolation gets a new window, because Redis lets it serve until it detects the
- * isolation. If the promoted replica had the write, the same rules apply to its own replacement. A master that restarts
- * empty before it is replaced may lose all earlier writes. After a manual failover the window is longer, and the
- * replica's data may be of any age.
+ * <p>A master that restarts in isolation, before or after its replacement, gets a new window, because Redis lets it
+ * serve until it detects the isolation. If the promoted replica had the write, the same rules apply to its own
+ * replacement. A master that restarts empty before it is replaced may lose all earlier writes. After a manual failover
+ * the window is longer, and the replica's data may be of any age.
  *
  * <p>This class is for histories that were recorded elsewhere. For a running deployment,
  * {@link io.clusterjar.LostWrite#isPermitted}, {@link WriteLedger} and {@link Invariants#lostWritesAreExcused} apply the

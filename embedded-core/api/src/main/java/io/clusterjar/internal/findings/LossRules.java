@@ -132,7 +132,7 @@ public final class LossRules {
 
     /**
      * Returns true if a write between {@code sinceNs} and {@code atNs} may precede the master's restart, or its
-     * discovery that it was replaced.
+     * discovery that it was replaced. Each restart begins its failure detection anew, even one before the promotion.
      */
     private boolean isWithin(Succession succession, long sinceNs, long atNs) {
         if (succession.isEmptyRestart()) {
@@ -140,7 +140,7 @@ public final class LossRules {
         }
         return isUnlimited.test(succession)
                 || sinceNs <= unawareUntilNs(succession)
-                || restarts(succession.master(), succession.atNs(), atNs)
+                || restarts(succession.master(), Long.MIN_VALUE, atNs)
                         .anyMatch(restart -> sinceNs <= unawareUntilNs(restart));
     }
 
