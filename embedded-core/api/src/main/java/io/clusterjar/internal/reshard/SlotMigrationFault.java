@@ -14,7 +14,7 @@ import java.util.Optional;
  * Drives a {@link SlotMigration} from a timer, and retries steps that fail. Half of the keys move before the fault is
  * closed and the rest afterwards. If a failover interrupts it, all keys return to the slot's owner, as with
  * {@code redis-cli --cluster fix}. Unlike {@link MigrationRollback}, it returns them over the network, while other
- * faults are active.
+ * faults are active. If a master keeps refusing writes after the fault is closed, a {@link ForcedTransfer} moves them.
  */
 public final class SlotMigrationFault implements Fault {
     private static final Duration PERIOD = Duration.ofMillis(100);
@@ -25,6 +25,8 @@ public final class SlotMigrationFault implements Fault {
      * newer epoch in it would leave the slot unassigned. Nodes exchange messages within a second.
      */
     private static final int CONFIRMATION_PERIODS = 15;
+    /** Periods to wait on a healthy network for a master to accept writes. Replicas that only lag recover sooner. */
+    private static final int REFUSAL_PERIODS = 200;
 
     private static final byte[] ASKING = "ASKING".getBytes(StandardCharsets.UTF_8);
     private static final byte[] DEL = "DEL".getBytes(StandardCharsets.UTF_8);
@@ -40,6 +42,8 @@ public final class SlotMigrationFault implements Fault {
     private boolean closing;
     /** The number of periods for which the migration has appeared complete on a healthy network. */
     private int stablePeriods;
+    /** The number of periods since the fault was closed or the network last had a fault, whichever is later. */
+    private int closingPeriods;
 
     private volatile boolean done;
 
@@ -66,6 +70,7 @@ public final class SlotMigrationFault implements Fault {
     }
 
     private void step() {
+        closingPeriods = closing && deployment.isNetworkHealthy() ? closingPeriods + 1 : 0;
         Optional<Server> owner = deployment.findMasterOfSlot(slot);
         if (owner.isPresent() && !isBusy()) {
             if (closing) {
@@ -178,6 +183,10 @@ public final class SlotMigrationFault implements Fault {
         }
         List<byte[]> keys = migration.keys(from, maxKeys);
         boolean stray = !from.owns(slot);
+        if (closingPeriods > REFUSAL_PERIODS && ForcedTransfer.isNeeded(from, to)) {
+            keys.forEach(key -> ForcedTransfer.move(from, to, key, !stray));
+            return;
+        }
         for (byte[] key : keys) {
             if (stray && to.inspector().hasKey(key)) {
                 links.send(from.managedNode(), ASKING);
