@@ -172,6 +172,10 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * Sentinels skip {@code loadmodule}. The settings of a {@code sentinel.conf} with one master apply to all names
      * that {@link EmbeddedSentinelBuilder#masters} sets.
      *
+     * <p>Files can be in UTF-16, UTF-32 or any superset of ASCII, with or without a byte order mark and with any line
+     * ending. Passwords and key patterns keep their bytes. UTF-16 and UTF-32 are converted to UTF-8, and invalid UTF-8
+     * in YAML is read as Latin-1. {@code CONFIG REWRITE} preserves the encoding and the line endings.
+     *
      * <p>A NUL byte, an include cycle, a {@code maxmemory} of 2<sup>63</sup> or more, and a renamed command with a
      * space are rejected.
      */
@@ -352,6 +356,11 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      *
      * <p>A reset reads a file of more than 16 MB again, and fails if it has changed. Virtual time starts on 1 January
      * 2024, which applies to loaded and exported TTLs.
+     *
+     * <p>In a command file, commands that change neither data nor settings are skipped, such as {@code SAVE},
+     * {@code AUTH} and {@code PUBLISH}. {@code QUIT} and {@code SHUTDOWN} end the file. Commands whose effect would not
+     * reach the nodes are refused, such as {@code ACL SETUSER} and {@code REPLICAOF}, and so is a write between
+     * {@code WATCH} and {@code MULTI}. A command has at most 1 GB and 1,000,000 repetitions, and a UTF-16 file 16 MB.
      *
      * <p>A file inside a node's directory is refused. To give one node of {@code directory(path)} a file, copy it to
      * {@code path/node-1/dump.rdb}; a file directly in {@code path} is not loaded.

@@ -18,6 +18,36 @@ import java.util.Objects;
  *
  * <p>No version includes modules. {@link DeploymentBuilder#modules} adds them to any version.
  *
+ * <p>These minor differences from the real servers apply to several of the versions after Redis 7.2:
+ *
+ * <ul>
+ *   <li>{@code COMMAND DOCS} and {@code HELP} use this project's wording for new commands, without complexity, history
+ *       or key notes. The {@code HELP} of older commands omits new options, and {@code DEBUG HELP} omits Valkey's
+ *       subcommands. {@code LOLWUT} returns only the version line.
+ *   <li>{@code INFO} omits new fields about allocators, I/O threads, prefetching, pipelines, slow-log totals, pauses
+ *       ({@code paused_*}) and slot-migration buffers. It does not count {@code evicted_scripts}.
+ *   <li>{@code OBJECT ENCODING} can choose differently between {@code embstr} and {@code raw}.
+ *   <li>The order of {@code SUNION} and {@code SDIFF} results is that of Redis 7.2 in all versions.
+ *   <li>{@code os.clock()} returns seconds of the node's monotonic clock, not CPU time.
+ *   <li>The script debugger has the texts of Redis 7.2 in all versions, and {@code SCRIPT DEBUG} takes no engine name.
+ *   <li>{@code CLUSTER SHARDS} always lists a shard's slots. Redis can omit them if the shard has a failed master or
+ *       two masters.
+ *   <li>{@code CLUSTER SLOT-STATS} estimates network traffic and memory.
+ *   <li>Nodes always use the full bus header, also for {@code PUBLISH}, so the byte counters of {@code CLUSTER INFO}
+ *       are higher.
+ *   <li>A {@code SCAN} cursor does not contain a slot number.
+ *   <li>A full resync always uses one connection. Real peers fall back to that.
+ *   <li>{@code INFO keyspace} counts the keys that an atomic slot migration is importing.
+ *   <li>The failure messages of an atomic slot migration are our own, except those for cancellation, a flush, a lost
+ *       connection and Valkey's handshake.
+ *   <li>After an RDB that it cannot read, a replica retries after 2 to 60 seconds. A real replica retries at once or
+ *       every second.
+ *   <li>Valkey discards a running election when a manual failover has caught up with the master. Here
+ *       {@code CLUSTER FAILOVER} discards it at once.
+ *   <li>{@code CLUSTER SETSLOT} inside {@code MULTI}, and the one that {@code reshard(..)} sends, is replicated but
+ *       does not wait for the replicas. (The real Valkey 8.1.1 and 9.1.0 drop the connection at {@code EXEC}.)
+ * </ul>
+ *
  * @since 0.1.0
  */
 public enum ServerVersion {
@@ -64,6 +94,14 @@ public enum ServerVersion {
      *       {@code rdb_channel_state} in {@code last_error} is constant. Replicas list no tasks.
      *   <li>The {@code cluster_slot_migration_*trim*} fields are always 0, because the source deletes migrated keys in
      *       one step.
+     *   <li>Redis 8.8 hides the keys of slots that a node's shard does not serve from {@code KEYS}, {@code SCAN},
+     *       {@code RANDOMKEY} and the slot commands. Here only the keys of an atomic import are hidden.
+     *   <li>Redis 8.8's stricter validation of {@code cluster-announce-ip} and {@code cluster-announce-human-nodename}
+     *       is not applied.
+     *   <li>A stream loaded from an older RDB format gets the default deduplication limits, not {@code stream-idmp-*}.
+     *   <li>{@code ARGREP RE} has no approximate matching and no inline flag other than {@code i}. It refuses more than
+     *       200 nested groups or 200,000 states ({@code Out of memory}), and fails with
+     *       {@code regular expression is too complex} after 50 million steps plus 64 per byte searched.
      * </ul>
      */
     REDIS_8_8("redis-8.8"),
@@ -84,6 +122,12 @@ public enum ServerVersion {
      *       {@code NOREPLICAS}, because its replica leaves the shard before it acknowledges the command.
      *   <li>An {@code availability-zone} with a space, {@code ,}, {@code =} or {@code @} is not gossiped, because it
      *       would corrupt {@code nodes.conf}.
+     *   <li>In {@code import-mode}, {@code KEYS} hides expired keys from the import source too, and a write by another
+     *       client deletes an expired key.
+     *   <li>{@code GEOSEARCH BYPOLYGON} without {@code ASC} or {@code DESC} returns members in geohash order, which can
+     *       differ from Valkey's. Polygons that cross the antimeridian were not compared.
+     *   <li>Valkey sends an {@code UPDATE} only to a master whose ping claims outdated slots. Here a replica gets one
+     *       too, as in Redis.
      * </ul>
      */
     VALKEY_8_1("valkey-8.1"),
@@ -102,6 +146,13 @@ public enum ServerVersion {
      *       keeps reporting it afterwards, so a later election can skip its wait too early.
      *   <li>An atomic slot migration never has the state {@code waiting-to-snapshot}, and its {@code cow_size} is
      *       always 0.
+     *   <li>ACL {@code db=}: a database number beyond {@code databases} gets {@code NOPERM} instead of a range error,
+     *       and {@code redis.acl_check_cmd} ignores the selected database.
+     *   <li>Hexadecimal numbers are rejected in scores, weights, score bounds and {@code SORT}, but are
+     *       still accepted in geo arguments.
+     *   <li>{@code CLUSTERSCAN} returns whole slots, so a page can exceed {@code COUNT} by the size of a slot.
+     *   <li>Valkey drops expired hash fields in {@code COPY} and when a master loads an RDB. Here they stay hidden
+     *       until the next active cycle.
      * </ul>
      */
     VALKEY_9_1("valkey-9.1");

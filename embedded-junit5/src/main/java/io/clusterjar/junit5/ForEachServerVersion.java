@@ -26,7 +26,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@value ServerVersion#PROPERTY} do not apply. A {@link ServerVersion} parameter receives the current version.
  *
  * <p>This annotation cannot be combined with another test template, such as {@code @ParameterizedTest} or
- * {@link SimulatedCluster}.
+ * {@link SimulatedCluster}. It does not work with {@code @RegisterExtension} fields or Spring contexts. A class with
+ * fixed ports needs {@code lifecycle = PER_METHOD}.
  *
  * @since 0.1.0
  */

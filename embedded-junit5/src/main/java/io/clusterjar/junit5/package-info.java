@@ -86,6 +86,13 @@
  *       is marked {@code FAIL}.
  * </ul>
  *
+ * <h2>Spring tests</h2>
+ *
+ * <p>These annotations do not configure Spring. If the application uses another server, a warning and the failure
+ * report name the Spring annotation, unless the test may have connected it in another way, such as fixed ports, a
+ * customizer or a parameter of {@code @BeforeAll}. Requests from any client, even an injected one, also suppress the
+ * warning.
+ *
  * <h2>Older versions of JUnit</h2>
  *
  * Before JUnit 5.12, a parallel test that shares a deployment blocks its thread until its turn, and fails after 10

@@ -8,12 +8,15 @@ import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisClusterException;
+import redis.clients.jedis.exceptions.JedisClusterOperationException;
 
 /** The clients of docs/guides/tests/client-configuration.md. {@link OwnClientsTest} tests each in a failover. */
 final class OwnClients {
@@ -46,9 +49,22 @@ final class OwnClients {
                         .connectionTimeoutMillis(1_000)
                         .socketTimeoutMillis(1_000) // the cost of each attempt on an unresponsive node
                         .build())
-                .maxAttempts(10) // the default of 5 runs out before the election
-                .maxTotalRetriesDuration(Duration.ofSeconds(30)) // outlasts a failover on real servers
+                .maxTotalRetriesDuration(Duration.ofSeconds(5)) // limits one call
                 .build();
+    }
+
+    static <T> T retry(Supplier<T> call) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        while (true) {
+            try {
+                return call.get();
+            } catch (JedisClusterOperationException | JedisClusterException e) { // no attempts left, or CLUSTERDOWN
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw e;
+                }
+                Thread.sleep(500);
+            }
+        }
     }
 
     static RedissonClient redisson(EmbeddedCluster cluster) {

@@ -47,6 +47,17 @@ import io.clusterjar.RedisDeployment;
  * handler throws after a failed read, the listener's thread ends as in Spring, but its executor gets the exception as
  * the cause of an {@code ExecutionException}.
  *
+ * <p>These stream listeners need a change to the application:
+ *
+ * <ul>
+ *   <li>If you replace a failed listener in a new container that no bean or field of a bean holds, both run. Stop the
+ *       old container.
+ *   <li>A new listener with the same consumer and handler class as one that a cleanup has restarted ends the restarted
+ *       one. Give each listener its own consumer name.
+ *   <li>A listener that you cancel after an error has ended it restarts, because Spring does not record that call. Call
+ *       {@code container.remove(..)}.
+ * </ul>
+ *
  * <p>The faults of earlier tests are also removed before {@code @BeforeAll} methods, and before Spring Boot 4 restarts
  * the beans of a cached context. They are still active in {@code @AfterEach} and {@code @AfterAll}.
  *

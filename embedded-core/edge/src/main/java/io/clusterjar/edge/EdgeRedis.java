@@ -67,6 +67,10 @@ public final class EdgeRedis implements AutoCloseable {
     /**
      * Returns a builder.
      *
+     * <p>To move from {@code EmbeddedRedis}, pass the path of its {@code directory(..)} or {@code ChronicleStorage}.
+     * Replace {@code expecting(..)} with {@code chronicle(..)}, and a {@code REPLICAOF} command with
+     * {@code replicaOf(..)}. If the directory has only a {@code dump.rdb}, the first start copies it into a new AOF.
+     *
      * @param directory holds the data. It is created if needed, and only one process can use it at a time.
      */
     public static EdgeRedisBuilder builder(Path directory) {

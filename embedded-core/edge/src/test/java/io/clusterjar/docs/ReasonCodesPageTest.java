@@ -136,9 +136,9 @@ class ReasonCodesPageTest {
                                 + "`--server-version` and `--modules` match the master's.");
             case WRITE_SKIPPED ->
                 row(
-                        "A replica outside a site could not execute a command of its master, so its data differs",
+                        "A replica outside a site could not execute a write of its master, so its data differs",
                         "Never",
-                        "[Force a full resync](../getting-started/edge.md#replicate-a-central-server) with the master's "
+                        "[Force a full resync](../guides/edge/edge-operations.md#skipped-writes) with the master's "
                                 + "`--server-version`, `--modules` and `databases`. If no version has the command, first stop "
                                 + "using it, and delete the keys of new types on the master.");
             case CREDENTIALS ->

@@ -13,7 +13,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** A {@code redis-server} process on loopback, without persistence. */
-final class RedisProcess implements AutoCloseable {
+public final class RedisProcess implements AutoCloseable {
     private static final int START_ATTEMPTS = 5;
     private static final int START_TIMEOUT_MS = 30_000;
     private static final long RETRY_DELAY_NS = 5_000_000;
@@ -29,7 +29,7 @@ final class RedisProcess implements AutoCloseable {
     }
 
     /** Returns true if a server is installed or required. If it is required but missing, {@link #start} fails. */
-    static boolean available() {
+    public static boolean available() {
         if ("required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
             return true;
         }
