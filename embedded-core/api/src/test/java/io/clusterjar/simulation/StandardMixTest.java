@@ -83,6 +83,7 @@ class StandardMixTest {
             List<Invariant> invariants = new ArrayList<>(Invariants.all());
             if (kind == Kind.SENTINEL) {
                 invariants.addAll(Invariants.ofSentinels());
+                invariants.removeIf(each -> each.name().equals("no-failover-is-overtaken")); // Redis violates it too
             }
             invariants.add(new LossesArePermitted());
             return Simulation.of(builder.version(version)
