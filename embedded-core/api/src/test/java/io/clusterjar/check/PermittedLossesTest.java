@@ -128,6 +128,35 @@ class PermittedLossesTest {
     }
 
     @Test
+    void shouldStartTheWindowAtASecondCutThatPrecedesThePromotion() {
+        try (EmbeddedCluster cluster = TestHooks.injectBug(cluster(1), InjectedBug.SERVES_IN_A_MINORITY)
+                .nodeTimeout(ofSeconds(15))
+                .startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, LossContract.of(ofSeconds(15)));
+            ClusterNode master = cluster.masterOf("k");
+            ClusterNode replica = cluster.replicasOf(master).get(0);
+            try (Fault cut = cluster.network().isolate(master, Cut.HOLD)) {
+                cluster.await().until("FAIL", () -> String.valueOf(replica.execute("CLUSTER", "NODES"))
+                        .contains("master,fail "));
+            }
+            cluster.clock().advance(Duration.ofMillis(100));
+            try (Fault cut = cluster.network().isolate(master, Cut.HOLD)) {
+                assertThat(replica.isMaster()).isFalse();
+                cluster.clock().advance(ofSeconds(22)); // Redis may need 1.5 node timeouts
+                add(ledger, master, "a");
+                cluster.clock().advance(ofSeconds(5));
+                add(ledger, master, "b");
+            }
+
+            assertLosses(
+                    cluster,
+                    ledger,
+                    "a true: " + replica.name() + " took over before it had received the write",
+                    "b false: it was on " + master.name() + ", which was not replaced within the loss window");
+        }
+    }
+
+    @Test
     void shouldPermitALateWriteWhenAReplicaTookOverInAMinority() {
         try (EmbeddedCluster cluster = cluster(1).startStepped(1)) {
             WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);

@@ -52,6 +52,15 @@ final class ActiveFaults {
                 .orElse(-1);
     }
 
+    /** Returns the last time up to {@code atNs} at which a network fault began, or -1. */
+    long lastStartNs(long atNs) {
+        return spans.stream()
+                .mapToLong(FaultSpan::startNs)
+                .filter(startNs -> startNs <= atNs)
+                .max()
+                .orElse(-1);
+    }
+
     private static boolean isNamed(Endpoints endpoints, String node) {
         return !endpoints.isAllBut() && endpoints.names().contains(node);
     }

@@ -105,7 +105,8 @@ final class Analysis {
         if (lost.isEmpty()) {
             return List.of();
         }
-        List<Judgement> judgements = new LossJudge(recording, search, configuredContract(), startNs).judge(lost);
+        List<Judgement> judgements =
+                new LossJudge(recording, launcher.recorder(), search, configuredContract(), startNs).judge(lost);
         return IntStream.range(0, lost.size())
                 .mapToObj(i ->
                         lossOf(lost.get(i), significant.getOrDefault(lost.get(i).write(), Set.of()), judgements.get(i)))

@@ -15,6 +15,7 @@ import io.clusterjar.engine.recording.Takeover;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.internal.findings.LossRules.Judgement;
 import io.clusterjar.internal.findings.LossSearch.Verdict;
+import io.clusterjar.internal.timeline.TimelineRecorder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -42,14 +43,25 @@ final class LossJudge {
     private final LossSearch search;
     private final LossContract contract;
     private final long startNs;
+    private final ActiveFaults faults;
+    /** The start of the timeline in base time. */
+    private final long timelineStartNs;
+
     private final Map<Succession, Handover> handovers = new LinkedHashMap<>();
 
     /** Creates a judge whose successions count their times from the base time {@code startNs}. */
-    LossJudge(RequestRecording recording, LossSearch search, LossContract contract, long startNs) {
+    LossJudge(
+            RequestRecording recording,
+            TimelineRecorder timeline,
+            LossSearch search,
+            LossContract contract,
+            long startNs) {
         this.recording = recording;
         this.search = search;
         this.contract = contract;
         this.startNs = startNs;
+        faults = new ActiveFaults(timeline.recording());
+        timelineStartNs = recording.nowNs() - timeline.sinceStartNs();
         recording.lineage().handovers().forEach(handover -> handovers.put(successionOf(handover), handover));
     }
 
@@ -66,12 +78,25 @@ final class LossJudge {
         // A replaced master's failure detection starts before the succession; a restarted master's starts at it.
         long beforeNs = restart ? 0 : LossRules.detectionNs(contract);
         long knownNs = isUnlimited(handover) ? handover.atNs() : knownNs(handover);
+        long windowNs = LossRules.windowNs(contract, succession);
+        long lateNs = handover.kind() == Handover.Kind.ELECTION ? lateIsolationNs(handover, windowNs) : 0;
         long pausedNs = recording
                 .node(handover.master())
                 .pauses()
-                .delayNs(knownNs - beforeNs, beforeNs + LossRules.windowNs(contract, succession));
+                .delayNs(knownNs - beforeNs, beforeNs + windowNs + lateNs);
         // The time that a takeover needs to spread postpones the end of the window, as a pause does.
-        return succession.withPause(Duration.ofNanos(knownNs - handover.atNs() + pausedNs));
+        return succession.withPause(Duration.ofNanos(knownNs - handover.atNs() + lateNs + pausedNs));
+    }
+
+    /**
+     * Returns how much of the node timeout before an election the master may not have spent in isolation. The election
+     * goes ahead even if the master is reachable again, and a further network fault then restarts its detection.
+     */
+    private long lateIsolationNs(Handover election, long windowNs) {
+        long electedNs = election.atNs() - timelineStartNs;
+        long cutNs = faults.lastStartNs(electedNs + windowNs);
+        long timeoutNs = contract.nodeTimeout().toNanos();
+        return cutNs < 0 ? 0 : Math.max(0, timeoutNs - Math.max(0, electedNs - cutNs));
     }
 
     /** Returns when the masters of the other shards could contradict the old master, or {@link Long#MAX_VALUE}. */
