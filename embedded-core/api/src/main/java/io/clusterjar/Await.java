@@ -158,8 +158,9 @@ public final class Await {
 
     /**
      * Waits until at least one Redis node is running and every running replica of a running master has caught up with
-     * it. Nodes that are down or paused, and their replicas, are skipped. Use {@link #converged} to require running
-     * masters as well. To ensure that a write survives a failover, call this before stopping the master.
+     * it. Nodes that are down or paused, and their replicas, are skipped. That includes a replica that has missed a
+     * Sentinel failover. Use {@link #converged} to require running masters as well. To ensure that a write survives a
+     * failover, call this before stopping the master.
      */
     public void replicated() {
         waiter.waitFor("the replicas to catch up", topology::runningAndReplicated);

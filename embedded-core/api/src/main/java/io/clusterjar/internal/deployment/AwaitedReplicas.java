@@ -32,11 +32,11 @@ final class AwaitedReplicas {
 
     private static boolean lacksAcknowledgements(Server node) {
         GoodReplicas replicas = node.goodReplicas();
-        if (replicas.recent() >= replicas.required()) {
+        if (replicas.recent() >= replicas.required() || node.managedNode().dataNode().isStalled()) {
             return false;
         }
         long acknowledging = node.deployment().replicasOf(node).stream()
-                .filter(replica -> !replica.managedNode().dataNode().isCronPaused())
+                .filter(replica -> !replica.managedNode().dataNode().isStalled())
                 .count();
         return acknowledging >= replicas.required();
     }

@@ -16,6 +16,9 @@ import io.clusterjar.Network;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.Tier;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -196,6 +199,17 @@ class WritesAfterConvergenceTest {
             redis.await().fastForward().converged();
 
             assertThat(redis.node(0).execute("SET", "k", "v")).isEqualTo("OK");
+        }
+    }
+
+    @Test
+    void shouldReturnWhenAScriptKeepsTheMasterFromReadingAcknowledgements() throws IOException {
+        try (RedisDeployment redis = idle(1).config("busy-reply-threshold", "600000").config("min-replicas-max-lag", "1").start();
+                Socket client = new Socket(redis.node(0).host(), redis.node(0).port())) {
+            client.getOutputStream().write("EVAL \"while true do end\" 0\r\n".getBytes(StandardCharsets.US_ASCII));
+            redis.await().fastForward().until("the replicas lag", () -> redis.describe().contains("NOREPLICAS"));
+
+            assertThat(redis.isConverged()).isTrue();
         }
     }
 

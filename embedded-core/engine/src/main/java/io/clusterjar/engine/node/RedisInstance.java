@@ -15,8 +15,8 @@ public interface RedisInstance extends CommandServer {
     /** Returns the replicas that this node counts for {@code min-replicas-to-write} while it is a master. */
     GoodReplicas goodReplicas();
 
-    /** Returns true if the node is known not to run its cron, after {@code DEBUG PAUSE-CRON}. */
-    default boolean isCronPaused() {
+    /** Returns true if the node is known to run a long script, or has paused its cron. */
+    default boolean isStalled() {
         return false;
     }
 

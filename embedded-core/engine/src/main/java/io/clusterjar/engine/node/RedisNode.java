@@ -422,8 +422,8 @@ public final class RedisNode implements RedisInstance {
     }
 
     @Override
-    public boolean isCronPaused() {
-        return parts.engine.execution().isCronPaused();
+    public boolean isStalled() {
+        return parts.engine.execution().isSuspended() || parts.engine.execution().isCronPaused();
     }
 
     @Override
