@@ -19,6 +19,7 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.api.support.TestHooks;
 import io.clusterjar.engine.config.InjectedBug;
 import io.clusterjar.engine.recording.WriteArchive;
+import io.clusterjar.simulation.plan.FaultSpec;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
@@ -346,6 +347,69 @@ class PermittedLossesTest {
 
             assertLosses(cluster, ledger, "a false: no failover or restart interrupted the migration of slot " + SLOT);
         }
+    }
+
+    @Test
+    void shouldPermitALossInAnInterruptedMoveWhenTheKeyHasMovedBefore() {
+        try (EmbeddedCluster cluster = cluster(1).startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);
+            ClusterNode source = cluster.masterOf("k");
+            ClusterNode target = otherMaster(cluster, source);
+            add(ledger, source, "a");
+            finish(cluster, move(cluster, target));
+            finish(cluster, move(cluster, source));
+            Fault move = move(cluster, target);
+            add(ledger, failOver(cluster, source), "b");
+            finish(cluster, move);
+
+            assertLosses(cluster, ledger, "a true: " + interruptedBy(source));
+        }
+    }
+
+    @Test
+    void shouldPermitALossWhenAMoveIsRolledBackLongAfterTheFailover() {
+        try (EmbeddedCluster cluster =
+                cluster(1).version(ServerVersion.VALKEY_8_1).startStepped(1)) {
+            ClusterNode source = cluster.masterOf("k");
+            ClusterNode target = otherMaster(cluster, source);
+            source.execute("SET", "{k}other", "1");
+            Fault move = move(cluster, target);
+            ClusterNode successor = failOver(cluster, target);
+            cluster.clock().advance(ofMinutes(1));
+            cluster.client().execute("SADD", "k", "a"); // Valkey redirects it to the successor
+            successor.execute("CONFIG", "SET", "min-replicas-to-write", "2"); // delays the return of the keys
+            move.close();
+            cluster.clock().advance(ofSeconds(1));
+            source.execute("SADD", "k", "b");
+            successor.execute("CONFIG", "SET", "min-replicas-to-write", "0");
+            finish(cluster, move);
+
+            assertThat(cluster.lostWrites())
+                    .extracting(write -> write.args().get(1) + " " + write.isPermitted() + ": " + write.explanation())
+                    .containsExactly("a true: " + interruptedBy(target));
+        }
+    }
+
+    private static String interruptedBy(ClusterNode node) {
+        return "its slot was migrated, and " + node.name() + " was replaced or restarted";
+    }
+
+    private static Fault move(EmbeddedCluster cluster, ClusterNode target) {
+        Fault move = cluster.inject(FaultSpec.parse("move " + target.name() + " from=" + SLOT));
+        cluster.clock().advance(ofSeconds(1));
+        return move;
+    }
+
+    private static void finish(EmbeddedCluster cluster, Fault move) {
+        move.close();
+        cluster.await().until("the end of the move", () -> !move.isActive());
+    }
+
+    private static ClusterNode failOver(EmbeddedCluster cluster, ClusterNode master) {
+        ClusterNode replica = cluster.replicasOf(master).get(0);
+        replica.execute("CLUSTER", "FAILOVER");
+        cluster.await().node(master).isReplicaOf(replica);
+        return replica;
     }
 
     @Test

@@ -187,7 +187,8 @@ final class LossJudge {
         if (cause == Cause.MIGRATION && !judgement.permitted()) {
             int slot = Objects.requireNonNull(write.key()).slot();
             String reason = "no failover or restart interrupted the migration of slot " + slot;
-            return judgeMigration(slot, write.atNs(), new Judgement(null, false, reason));
+            long sinceNs = isLostInRollback(write) ? Long.MIN_VALUE : write.atNs();
+            return judgeMigration(slot, sinceNs, new Judgement(null, false, reason));
         }
         if (judgement.succession() != null) {
             return judgement;
@@ -198,6 +199,15 @@ final class LossJudge {
         return recording.node(write.node()).clusterRole().isInCluster()
                 ? judgement
                 : permit("outside a cluster, nothing limits the loss when a master is replaced");
+    }
+
+    /**
+     * Returns true if one of two copies of the key displaced the other. That happens when an interrupted migration is
+     * rolled back, which can be any time after the failover.
+     */
+    private boolean isLostInRollback(RecordedRequest write) {
+        Move drop = search.trailOf(write).droppedBy();
+        return drop != null && (drop.kind() == Move.Kind.KEY_DROPPED || drop.kind() == Move.Kind.KEY_IMPORTED);
     }
 
     /** Returns true if another node had taken the place of a write's master when it executed the write. */

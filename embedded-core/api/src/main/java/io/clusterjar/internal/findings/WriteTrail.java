@@ -38,7 +38,10 @@ final class WriteTrail {
         boolean had = isIn(move.position());
         boolean imports = move.kind() == Move.Kind.KEY_IMPORTED || move.kind() == Move.Kind.SLOTS_IMPORTED;
         boolean has = imports && isIn(move.from());
-        boolean passedOn = had && steps.stream().anyMatch(step -> step.hasWrite && isExportOf(step.move, move));
+        boolean passedOn = had
+                && steps.stream()
+                        .skip(lastStepIn(move.position()) + 1L) // the key may have returned since an earlier export
+                        .anyMatch(step -> step.hasWrite && isExportOf(step.move, move));
         if (has) {
             droppedBy = null;
             lastImport = move;
@@ -56,13 +59,18 @@ final class WriteTrail {
 
     /** Returns true if the data at that position contains the effect of the write. */
     boolean isIn(Position data) {
+        int last = lastStepIn(data);
+        return last < 0 ? lineage.holds(data, write, keyHash) : steps.get(last).hasWrite;
+    }
+
+    /** Returns the index of the last step that has changed the data at that position, or -1. */
+    private int lastStepIn(Position data) {
         for (int i = steps.size() - 1; i >= 0; i--) {
-            Step step = steps.get(i);
-            if (data.term() > 0 && lineage.holds(data, step.move.position(), keyHash)) {
-                return step.hasWrite;
+            if (data.term() > 0 && lineage.holds(data, steps.get(i).move.position(), keyHash)) {
+                return i;
             }
         }
-        return lineage.holds(data, write, keyHash);
+        return -1;
     }
 
     boolean isInAny(List<Position> copies) {
