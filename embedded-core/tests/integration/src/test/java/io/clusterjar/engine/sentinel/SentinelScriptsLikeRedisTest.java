@@ -89,9 +89,9 @@ class SentinelScriptsLikeRedisTest {
                 .runScripts()
                 .start()) {
             SentinelNode sentinel = redis.sentinel(0);
-            sentinel.execute("SENTINEL", "RESET", "mymaster"); // triggers a notification
-            redis.await().until("it runs", () -> String.valueOf(sentinel.execute("INFO", "sentinel"))
-                    .contains("sentinel_running_scripts:1"));
+            sentinel.execute("SENTINEL", "RESET", "mymaster"); // triggers a notification, and others may follow
+            redis.await().until("a script runs", () -> !String.valueOf(sentinel.execute("INFO", "sentinel"))
+                    .contains("sentinel_running_scripts:0"));
             Matcher pid = Pattern.compile("pid\\W+(\\d+)")
                     .matcher(String.valueOf(sentinel.execute("SENTINEL", "PENDING-SCRIPTS")));
             assertThat(pid.find()).isTrue();
