@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.NodeEngine;
 import io.clusterjar.ServerVersion;
+import io.clusterjar.engine.cluster.LinkFaultScenario.Layout;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.Tier;
@@ -26,8 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the scenarios of {@code link-faults.txt} on embedded nodes and on real servers. Machine load can decide an
- * election on real servers, so a scenario passes there if one of {@value #ATTEMPTS} runs matches in every step.
+ * Runs the scenarios of {@code link-faults*.txt} on embedded nodes and on real servers. Machine load can decide an
+ * election or delay an ACK on real servers, so a scenario passes there if one of {@value #ATTEMPTS} runs matches in
+ * every step.
  */
 class LinkFaultsLikeRedisTest {
     private static final int ATTEMPTS = 4;
@@ -37,9 +39,11 @@ class LinkFaultsLikeRedisTest {
     void shouldSettleAsExpectedWhenTheNodesAreEmbedded(ServerVersion version) throws IOException {
         List<String> differences = new ArrayList<>();
         for (LinkFaultScenario scenario : LinkFaultScenario.of(version)) {
-            for (int seed = 1; seed <= Tier.select(1, 3); seed++) {
-                try (LinkFaultCluster cluster = LinkFaultCluster.embedded(version, seed)) {
-                    scenario.findDifference(cluster).ifPresent(differences::add);
+            // Only the cluster's scenarios differ between versions.
+            boolean quick = scenario.layout() == Layout.CLUSTER || version == ServerVersion.REDIS_7_2;
+            for (int seed = 1; seed <= Tier.select(quick ? 1 : 0, 3); seed++) {
+                try (LinkFaultDeployment deployment = scenario.layout().embedded(version, seed)) {
+                    scenario.findDifference(deployment).ifPresent(differences::add);
                 }
             }
         }
@@ -79,8 +83,8 @@ class LinkFaultsLikeRedisTest {
     private static List<String> differingRuns(LinkFaultScenario scenario, ServerVersion version) {
         List<String> differences = new ArrayList<>();
         while (differences.size() < ATTEMPTS) {
-            try (LinkFaultCluster cluster = LinkFaultCluster.real(version)) {
-                Optional<String> difference = scenario.findDifference(cluster);
+            try (LinkFaultDeployment deployment = scenario.layout().real(version)) {
+                Optional<String> difference = scenario.findDifference(deployment);
                 if (difference.isEmpty()) {
                     break;
                 }
