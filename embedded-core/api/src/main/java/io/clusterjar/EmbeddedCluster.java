@@ -211,7 +211,8 @@ public final class EmbeddedCluster extends RedisDeployment {
     /**
      * Removes a node from the cluster. Its slots and keys migrate to the other masters, and its replicas move to the
      * masters with the fewest replicas. The other nodes forget it, it is stopped, and its files are deleted.
-     * {@link #reset()} restores the initial nodes.
+     * {@link #reset()} restores the initial nodes. If the node is a replica and has a replica of its own that is down
+     * or paused, send that one {@code CLUSTER REPLICATE} once it runs again.
      *
      * @throws IllegalArgumentException if the node is the last master
      * @throws IllegalStateException if the node is down and still owns or imports slots; wait for the failover first

@@ -82,7 +82,8 @@ public final class LossAudit {
             unexplained.add(
                     evidence == null ? new Judgement(null, false, whyUnexplained(operation, executions)) : null);
         }
-        Iterator<Judgement> judged = new LossJudge(recording, deployment.launcher().recorder(), search, contract, startNs)
+        Iterator<Judgement> judged = new LossJudge(
+                        recording, deployment.launcher().recorder(), search, contract, startNs)
                 .judge(explained)
                 .iterator();
         List<LossReport.Loss> losses = new ArrayList<>();

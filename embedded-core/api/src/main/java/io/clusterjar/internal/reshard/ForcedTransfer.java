@@ -26,7 +26,9 @@ final class ForcedTransfer {
             return false;
         }
         long maxBytes = to.inspector().config().number(ConfigKey.MAXMEMORY);
-        return source.lacksReplicas() || target.lacksReplicas() || (maxBytes > 0 && target.usedMemoryBytes() > maxBytes);
+        return source.lacksReplicas()
+                || target.lacksReplicas()
+                || (maxBytes > 0 && target.usedMemoryBytes() > maxBytes);
     }
 
     /** @param replace false to keep a copy that the target already has */
