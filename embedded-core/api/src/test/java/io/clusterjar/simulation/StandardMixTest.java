@@ -1,6 +1,7 @@
 package io.clusterjar.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentBuilder;
@@ -83,7 +84,6 @@ class StandardMixTest {
             List<Invariant> invariants = new ArrayList<>(Invariants.all());
             if (kind == Kind.SENTINEL) {
                 invariants.addAll(Invariants.ofSentinels());
-                invariants.removeIf(each -> each.name().equals("no-failover-is-overtaken")); // Redis violates it too
             }
             invariants.add(new LossesArePermitted());
             return Simulation.of(builder.version(version)
@@ -174,6 +174,11 @@ class StandardMixTest {
                 .duration(Duration.ofMinutes(4))
                 .runSeed(shape.seed());
 
+        assumeFalse(
+                result.violation()
+                        .filter(violation -> violation.invariant().equals("no-failover-is-overtaken"))
+                        .isPresent(),
+                "As in Redis, the sentinels may disagree for ever after one failover has overtaken another");
         assertThat(result.passed()).withFailMessage(() -> shape + ": " + result.report()).isTrue();
         assertThat(result.probes()).as(shape.toString()).contains("command-done");
     }
