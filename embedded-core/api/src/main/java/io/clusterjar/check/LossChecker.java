@@ -33,9 +33,9 @@ import java.util.Objects;
  * {@link io.clusterjar.LostWrite#isPermitted}, {@link WriteLedger} and {@link Invariants#lostWritesAreExcused} apply the
  * same rules to its replication history. They also excuse losses in a slot migration whose source or target was
  * replaced. After {@code CLUSTER FAILOVER TAKEOVER}, their window starts when the masters of all other shards know the
- * successor. A network fault that begins around an election extends their window by up to one node timeout, because
- * the master may have been reachable until then. Outside a cluster, they excuse writes on replicas, and the window has
- * no end, because no timeout stops a replaced master.
+ * successor. A fault of the master's bus links that begins around an election extends their window by up to one node
+ * timeout, because the master may have been reachable until then. Outside a cluster, they excuse writes on replicas,
+ * and the window has no end, because no timeout stops a replaced master.
  *
  * @since 0.1.0
  */

@@ -158,6 +158,29 @@ class PermittedLossesTest {
     }
 
     @Test
+    void shouldKeepTheWindowWhenAFaultBeginsOutsideTheMastersBusLinks() {
+        try (EmbeddedCluster cluster = TestHooks.injectBug(cluster(1), InjectedBug.SERVES_IN_A_MINORITY)
+                .nodeTimeout(ofSeconds(15))
+                .startStepped(1)) {
+            WriteLedger ledger = WriteLedger.of(cluster, LossContract.of(ofSeconds(15)));
+            ClusterNode master = cluster.masterOf("k");
+            try (Fault cut = cluster.network().isolate(master, Cut.HOLD)) {
+                ClusterNode successor = cluster.await().masterOf("k").isNot(master);
+                try (Fault elsewhere = cluster.network().link(successor, cluster.replicas().get(0)).latency(Duration.ofMillis(1));
+                        Fault otherPlane = cluster.network().linksOf(master).on(Plane.REPLICATION).latency(Duration.ofMillis(1))) {
+                    cluster.clock().advance(ofSeconds(20));
+                    add(ledger, master, "a");
+                }
+            }
+
+            assertLosses(
+                    cluster,
+                    ledger,
+                    "a false: it was on " + master.name() + ", which was not replaced within the loss window");
+        }
+    }
+
+    @Test
     void shouldPermitALateWriteWhenAReplicaTookOverInAMinority() {
         try (EmbeddedCluster cluster = cluster(1).startStepped(1)) {
             WriteLedger ledger = WriteLedger.of(cluster, CONTRACT);

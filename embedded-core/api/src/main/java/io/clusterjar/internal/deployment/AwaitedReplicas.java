@@ -56,6 +56,6 @@ final class AwaitedReplicas {
 
     private static boolean includesServer(Endpoints side, Deployment deployment) {
         return deployment.servers().stream()
-                .anyMatch(server -> side.names().contains(server.name()) != side.isAllBut());
+                .anyMatch(server -> side.containsServer(server.name()));
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.internal.findings;
 
+import io.clusterjar.engine.port.net.StreamPlane;
 import io.clusterjar.internal.timeline.EventKind;
 import io.clusterjar.internal.timeline.FaultSpan;
 import io.clusterjar.internal.timeline.RecordedEvent;
@@ -52,9 +53,11 @@ final class ActiveFaults {
                 .orElse(-1);
     }
 
-    /** Returns the last time up to {@code atNs} at which a network fault began, or -1. */
-    long lastStartNs(long atNs) {
+    /** Returns the last time up to {@code atNs} at which a fault of the node's bus links began, or -1. */
+    long lastBusFaultStartNs(long atNs, String node) {
         return spans.stream()
+                .filter(span -> span.links().planes().contains(StreamPlane.BUS)
+                        && (span.links().from().containsServer(node) || span.links().to().containsServer(node)))
                 .mapToLong(FaultSpan::startNs)
                 .filter(startNs -> startNs <= atNs)
                 .max()

@@ -94,7 +94,7 @@ final class LossJudge {
      */
     private long lateIsolationNs(Handover election, long windowNs) {
         long electedNs = election.atNs() - timelineStartNs;
-        long cutNs = faults.lastStartNs(electedNs + windowNs);
+        long cutNs = faults.lastBusFaultStartNs(electedNs + windowNs, election.master());
         long timeoutNs = contract.nodeTimeout().toNanos();
         return cutNs < 0 ? 0 : Math.max(0, timeoutNs - Math.max(0, electedNs - cutNs));
     }

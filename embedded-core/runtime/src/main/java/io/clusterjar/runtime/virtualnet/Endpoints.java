@@ -52,6 +52,10 @@ public final class Endpoints {
         return complement;
     }
 
+    public boolean containsServer(String name) {
+        return contains(name, null);
+    }
+
     boolean contains(String endpoint, @Nullable String colocatedWith) {
         if (complement && endpoint.equals(DATABASE)) {
             return false;
