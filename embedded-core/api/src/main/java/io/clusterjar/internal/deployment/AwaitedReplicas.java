@@ -1,7 +1,7 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ActiveFault.Kind;
-import io.clusterjar.engine.replication.GoodReplicas;
+import io.clusterjar.engine.core.GoodReplicas;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;

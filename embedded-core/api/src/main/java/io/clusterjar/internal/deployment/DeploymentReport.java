@@ -1,11 +1,11 @@
 package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ActiveFault;
+import io.clusterjar.engine.core.GoodReplicas;
 import io.clusterjar.engine.node.NodeStatus;
 import io.clusterjar.engine.node.ProcessExit;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ServerProfile;
-import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.internal.report.ClockOffsets;

@@ -2,10 +2,10 @@ package io.clusterjar.internal.process;
 
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.core.GoodReplicas;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.protocol.RespWriter;
-import io.clusterjar.engine.replication.GoodReplicas;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.SocketConnection;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.clusterjar.engine.node;
 
+import io.clusterjar.engine.core.GoodReplicas;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.Args;
-import io.clusterjar.engine.replication.GoodReplicas;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

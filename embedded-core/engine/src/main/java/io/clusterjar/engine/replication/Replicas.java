@@ -8,6 +8,7 @@ import io.clusterjar.engine.core.Clients;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.GoodReplicas;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.time.RandomSource;

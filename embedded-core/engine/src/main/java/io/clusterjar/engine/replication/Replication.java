@@ -13,6 +13,7 @@ import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.ExecutionState;
 import io.clusterjar.engine.core.FsyncListener;
+import io.clusterjar.engine.core.GoodReplicas;
 import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.Pauses;

@@ -1,4 +1,4 @@
-package io.clusterjar.engine.replication;
+package io.clusterjar.engine.core;
 
 /**
  * The replicas that a master counts for {@code min-replicas-to-write}.
@@ -11,7 +11,7 @@ public record GoodReplicas(int required, int good, int recent) {
     public static final GoodReplicas NOT_REQUIRED = new GoodReplicas(0, 0, 0);
 
     /** A healthy replica acknowledges once per second, and its timer can be late. */
-    private static final long MIN_RECENT_MS = Replication.CRON_PERIOD_MS + 200;
+    private static final long MIN_RECENT_MS = 1200;
 
     /**
      * Returns the greatest age of an acknowledgement at which a replica stays good on a healed link. TCP doubles its
