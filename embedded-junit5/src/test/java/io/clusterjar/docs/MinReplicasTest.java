@@ -23,7 +23,8 @@ class MinReplicasTest {
         cluster.clock().advance(Duration.ofSeconds(15));
         assertRefusesWrites(oldMaster);
 
-        ClusterNode newMaster = cluster.await().fastForward().masterOf("cart:42").isNot(oldMaster);
+        ClusterNode newMaster =
+                cluster.await().fastForward().masterOf("cart:42").isNot(oldMaster);
         assertRefusesWrites(newMaster);
 
         partition.close();

@@ -166,8 +166,13 @@ class PermittedLossesTest {
             ClusterNode master = cluster.masterOf("k");
             try (Fault cut = cluster.network().isolate(master, Cut.HOLD)) {
                 ClusterNode successor = cluster.await().masterOf("k").isNot(master);
-                try (Fault elsewhere = cluster.network().link(successor, cluster.replicas().get(0)).latency(Duration.ofMillis(1));
-                        Fault otherPlane = cluster.network().linksOf(master).on(Plane.REPLICATION).latency(Duration.ofMillis(1))) {
+                try (Fault elsewhere = cluster.network()
+                                .link(successor, cluster.replicas().get(0))
+                                .latency(Duration.ofMillis(1));
+                        Fault otherPlane = cluster.network()
+                                .linksOf(master)
+                                .on(Plane.REPLICATION)
+                                .latency(Duration.ofMillis(1))) {
                     cluster.clock().advance(ofSeconds(20));
                     add(ledger, master, "a");
                 }

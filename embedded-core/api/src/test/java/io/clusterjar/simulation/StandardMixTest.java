@@ -179,7 +179,9 @@ class StandardMixTest {
                         .filter(violation -> violation.invariant().equals("no-failover-is-overtaken"))
                         .isPresent(),
                 "As in Redis, the sentinels may disagree for ever after one failover has overtaken another");
-        assertThat(result.passed()).withFailMessage(() -> shape + ": " + result.report()).isTrue();
+        assertThat(result.passed())
+                .withFailMessage(() -> shape + ": " + result.report())
+                .isTrue();
         assertThat(result.probes()).as(shape.toString()).contains("command-done");
     }
 

@@ -8,8 +8,8 @@ import io.clusterjar.runtime.virtualnet.Links;
 import java.util.Set;
 
 /**
- * The part of convergence that concerns {@code min-replicas-to-write}. A replica can be in sync before its master counts
- * it as good, because its acknowledgements wait for their own retransmission. Used at a safepoint.
+ * The part of convergence that concerns {@code min-replicas-to-write}. A replica can be in sync before its master
+ * counts it as good, because its acknowledgements wait for their own retransmission. Used at a safepoint.
  */
 final class AwaitedReplicas {
     /** The faults that neither delay acknowledgements nor end a convergence later. */
@@ -32,7 +32,8 @@ final class AwaitedReplicas {
 
     private static boolean lacksAcknowledgements(Server node) {
         GoodReplicas replicas = node.goodReplicas();
-        if (replicas.recent() >= replicas.required() || node.managedNode().dataNode().isStalled()) {
+        if (replicas.recent() >= replicas.required()
+                || node.managedNode().dataNode().isStalled()) {
             return false;
         }
         long acknowledging = node.deployment().replicasOf(node).stream()
@@ -55,7 +56,6 @@ final class AwaitedReplicas {
     }
 
     private static boolean includesServer(Endpoints side, Deployment deployment) {
-        return deployment.servers().stream()
-                .anyMatch(server -> side.containsServer(server.name()));
+        return deployment.servers().stream().anyMatch(server -> side.containsServer(server.name()));
     }
 }

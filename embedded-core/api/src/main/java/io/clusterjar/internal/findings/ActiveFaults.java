@@ -57,7 +57,8 @@ final class ActiveFaults {
     long lastBusFaultStartNs(long atNs, String node) {
         return spans.stream()
                 .filter(span -> span.links().planes().contains(StreamPlane.BUS)
-                        && (span.links().from().containsServer(node) || span.links().to().containsServer(node)))
+                        && (span.links().from().containsServer(node)
+                                || span.links().to().containsServer(node)))
                 .mapToLong(FaultSpan::startNs)
                 .filter(startNs -> startNs <= atNs)
                 .max()

@@ -80,10 +80,8 @@ final class LossJudge {
         long knownNs = isUnlimited(handover) ? handover.atNs() : knownNs(handover);
         long windowNs = LossRules.windowNs(contract, succession);
         long lateNs = handover.kind() == Handover.Kind.ELECTION ? lateIsolationNs(handover, windowNs) : 0;
-        long pausedNs = recording
-                .node(handover.master())
-                .pauses()
-                .delayNs(knownNs - beforeNs, beforeNs + windowNs + lateNs);
+        long pausedNs =
+                recording.node(handover.master()).pauses().delayNs(knownNs - beforeNs, beforeNs + windowNs + lateNs);
         // The time that a takeover needs to spread postpones the end of the window, as a pause does.
         return succession.withPause(Duration.ofNanos(knownNs - handover.atNs() + lateNs + pausedNs));
     }

@@ -72,8 +72,8 @@ public final class DeploymentSummary {
     }
 
     /**
-     * Prefers the nodes whose line explains an outage, then those that are down, have changed their role or are named by
-     * a fault, then the masters.
+     * Prefers the nodes whose line explains an outage, then those that are down, have changed their role or are named
+     * by a fault, then the masters.
      */
     private static int priority(Server server, Set<String> changedRoles, Set<String> faultWords) {
         boolean isMaster = server.isRedisNode() && server.isMaster();

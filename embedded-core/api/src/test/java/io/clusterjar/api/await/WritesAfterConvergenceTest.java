@@ -204,10 +204,13 @@ class WritesAfterConvergenceTest {
 
     @Test
     void shouldReturnWhenAScriptKeepsTheMasterFromReadingAcknowledgements() throws IOException {
-        try (RedisDeployment redis = idle(1).config("busy-reply-threshold", "600000").config("min-replicas-max-lag", "1").start();
+        try (RedisDeployment redis = idle(1).config("busy-reply-threshold", "600000")
+                        .config("min-replicas-max-lag", "1")
+                        .start();
                 Socket client = new Socket(redis.node(0).host(), redis.node(0).port())) {
             client.getOutputStream().write("EVAL \"while true do end\" 0\r\n".getBytes(StandardCharsets.US_ASCII));
-            redis.await().fastForward().until("the replicas lag", () -> redis.describe().contains("NOREPLICAS"));
+            redis.await().fastForward().until("the replicas lag", () -> redis.describe()
+                    .contains("NOREPLICAS"));
 
             assertThat(redis.isConverged()).isTrue();
         }

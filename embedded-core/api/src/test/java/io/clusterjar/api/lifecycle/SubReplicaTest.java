@@ -161,7 +161,8 @@ class SubReplicaTest {
             assertThat(follower.master()).contains(cluster.node(3));
             assertThat(follower.keyCount()).isOne();
             assertThat(cluster.nodes())
-                    .noneMatch(node -> node.execute("CLUSTER", "NODES").toString().contains(lostId));
+                    .noneMatch(
+                            node -> node.execute("CLUSTER", "NODES").toString().contains(lostId));
         }
     }
 

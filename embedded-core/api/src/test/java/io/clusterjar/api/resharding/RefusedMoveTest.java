@@ -74,7 +74,8 @@ class RefusedMoveTest {
             ClusterNode stale = cluster.addMaster();
             String slot = Integer.toString(EmbeddedCluster.slotOf("b"));
             stale.execute("CONFIG", "SET", "min-replicas-to-write", "0");
-            stale.execute("CLUSTER", "SETSLOT", slot, "IMPORTING", cluster.node(0).id());
+            stale.execute(
+                    "CLUSTER", "SETSLOT", slot, "IMPORTING", cluster.node(0).id());
             String key = KEYS.get(0);
             String[] address = stale.address().split(":");
             cluster.client().set(key, "old");

@@ -423,7 +423,8 @@ public final class RedisNode implements RedisInstance {
 
     @Override
     public boolean isStalled() {
-        return parts.engine.execution().isSuspended() || parts.engine.execution().isCronPaused();
+        return parts.engine.execution().isSuspended()
+                || parts.engine.execution().isCronPaused();
     }
 
     @Override

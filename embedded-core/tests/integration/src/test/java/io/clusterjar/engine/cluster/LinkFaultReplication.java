@@ -69,7 +69,8 @@ class LinkFaultReplication extends LinkFaultDeployment {
     /** Writes to a master, and reads from a replica. */
     @Override
     String probe(int node) {
-        boolean master = "master".equals(info(deployment.node(node), "replication").get("role"));
+        boolean master =
+                "master".equals(info(deployment.node(node), "replication").get("role"));
         return master ? outcome(node, "INCR", "probe") : outcome(node, "GET", "probe");
     }
 

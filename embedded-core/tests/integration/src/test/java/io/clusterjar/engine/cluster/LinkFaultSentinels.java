@@ -55,7 +55,8 @@ final class LinkFaultSentinels extends LinkFaultReplication {
                 .startStepped(seed);
         LinkFaultSentinels group = new LinkFaultSentinels(redis);
         for (SentinelNode sentinel : redis.sentinels()) {
-            group.sentinels.add(arguments -> strings(sentinel.execute(words(arguments))).toList());
+            group.sentinels.add(
+                    arguments -> strings(sentinel.execute(words(arguments))).toList());
         }
         group.configure();
         return group;

@@ -59,8 +59,12 @@ class OpenSlotFailoverTest {
     private static EmbeddedCluster startWithOpenSlot(ServerVersion version) {
         EmbeddedCluster cluster =
                 EmbeddedCluster.builder().version(version).replicas(1).startStepped(1);
-        cluster.node(1).execute("CLUSTER", "SETSLOT", SLOT, "IMPORTING", cluster.node(0).id());
-        cluster.node(0).execute("CLUSTER", "SETSLOT", SLOT, "MIGRATING", cluster.node(1).id());
+        cluster.node(1)
+                .execute(
+                        "CLUSTER", "SETSLOT", SLOT, "IMPORTING", cluster.node(0).id());
+        cluster.node(0)
+                .execute(
+                        "CLUSTER", "SETSLOT", SLOT, "MIGRATING", cluster.node(1).id());
         cluster.clock().advance(Duration.ofSeconds(1));
         return cluster;
     }
@@ -91,6 +95,7 @@ class OpenSlotFailoverTest {
         ClusterNode source = cluster.node(0);
         assertThat(String.valueOf(source.execute("CLUSTER", "NODES"))).contains("[" + SLOT + "->-" + target.id() + "]");
         cluster.await().fastForward().until("the source serves requests", source::isClusterOk);
-        assertThatThrownBy(() -> source.execute("GET", KEY)).hasMessageContaining("ASK " + SLOT + " " + target.address());
+        assertThatThrownBy(() -> source.execute("GET", KEY))
+                .hasMessageContaining("ASK " + SLOT + " " + target.address());
     }
 }
