@@ -228,8 +228,8 @@ public enum KnownModule {
     /** Describes auxiliary RDB data that no loaded module reads, with advice if its loss affects the user. */
     public static String describeSkippedData(String type) {
         return type.equals("ft_index0")
-                ? "Redis' Search index definitions (type ft_index0, which clusterjar cannot read; repeat FT.CREATE for each"
-                        + " index, on a replica between CONFIG SET replica-read-only no and yes)"
+                ? "Redis' Search index definitions (type ft_index0, which clusterjar cannot read; repeat FT.CREATE"
+                        + " for each index, on a replica between CONFIG SET replica-read-only no and yes)"
                 : "the auxiliary data of the module type " + type;
     }
 }
