@@ -423,7 +423,8 @@ public final class Deployment {
         await().until("the deployment is ready for clients", new BooleanSupplier() {
             @Override
             public boolean getAsBoolean() {
-                return topology.isReady();
+                // A reused process can still miss the ACKs of a replica that the last test has paused.
+                return topology.isReady() && !(usesRedisServer() && AwaitedReplicas.exist(Deployment.this));
             }
         });
         if (launcher.data().onReady(launcher)) {

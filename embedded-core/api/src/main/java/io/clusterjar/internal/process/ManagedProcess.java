@@ -278,6 +278,11 @@ final class ManagedProcess {
         controller().restoreParameters(initialSettings);
     }
 
+    /** Sends {@code FLUSHALL}, even if some of the required replicas are not online yet. */
+    void flushKeys() {
+        controller().writeWithoutReplicas("FLUSHALL");
+    }
+
     /** Sends a command and returns the decoded reply. An error reply is thrown. */
     @Nullable
     Object call(String... args) {

@@ -267,7 +267,7 @@ final class ProcessNode extends RemoteNode {
         if (now.status().offset() > 0) {
             awaitsReplicationStream = false;
         } else if (now.replicasOnline() && now.status().keys() == 0) {
-            server.call("FLUSHALL");
+            server.flushKeys();
         }
     }
 

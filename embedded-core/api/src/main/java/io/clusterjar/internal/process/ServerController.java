@@ -34,6 +34,7 @@ final class ServerController {
     private static final int REPORT_TIMEOUT_MS = 250;
 
     private static final long BACKOFF_NS = 500_000_000;
+    private static final String MIN_REPLICAS = "min-replicas-to-write";
 
     private static final List<String[]> STANDALONE_QUERIES = List.of(
             new String[] {"INFO", "server"}, new String[] {"INFO", "replication"}, new String[] {"INFO", "keyspace"});
@@ -263,7 +264,7 @@ final class ServerController {
         int good = current.goodReplicas().getAsInt();
         List<Long> lags = current.onlineLagsSeconds();
         // If the parameter is hidden, any of the online replicas may be required.
-        int required = numberOr("min-replicas-to-write", Math.max(1, lags.size()));
+        int required = numberOr(MIN_REPLICAS, Math.max(1, lags.size()));
         long recentMs = GoodReplicas.recentMs(numberOr("min-replicas-max-lag", 0));
         long recent = lags.stream().filter(lag -> lag * 1000 <= recentMs).count();
         return new GoodReplicas(required, good, (int) Math.min(good, recent));
@@ -310,10 +311,28 @@ final class ServerController {
     /** Deletes cached scripts and, on a master, all keys and functions. */
     void flush() {
         if (freshReport().status().master()) {
-            call("FLUSHALL");
-            call("FUNCTION", "FLUSH");
+            writeWithoutReplicas("FLUSHALL");
+            writeWithoutReplicas("FUNCTION", "FLUSH");
         }
         call("SCRIPT", "FLUSH");
+    }
+
+    /** Executes a write. If the server replies {@code NOREPLICAS}, lifts {@code min-replicas-to-write} for it. */
+    void writeWithoutReplicas(String... args) {
+        try {
+            call(args);
+        } catch (UncheckedIOException e) {
+            if (!String.valueOf(e.getMessage()).contains(" NOREPLICAS ")) {
+                throw e;
+            }
+            String required = parameters().getOrDefault(MIN_REPLICAS, "0");
+            call("CONFIG", "SET", MIN_REPLICAS, "0");
+            try {
+                call(args);
+            } finally {
+                call("CONFIG", "SET", MIN_REPLICAS, required);
+            }
+        }
     }
 
     void restoreParameters(Settings saved) {

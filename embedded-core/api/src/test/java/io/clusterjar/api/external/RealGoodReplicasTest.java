@@ -3,11 +3,13 @@ package io.clusterjar.api.external;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.NodeEngine;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.testing.RealServer;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,12 +29,17 @@ class RealGoodReplicasTest {
         return EmbeddedRedis.builder().replicas(1).external(master.address()).start();
     }
 
+    private static Fault pauseAReplicaUntil(String masterInfo, RedisDeployment redis) {
+        Fault pause = redis.node(1).pause();
+        redis.await().until("the master reports " + masterInfo, () -> String.valueOf(
+                        redis.node(0).execute("INFO", "replication"))
+                .contains(masterInfo));
+        return pause;
+    }
+
     /** Pauses the replica of {@code owner} until the master refuses writes, and then waits through {@code waiter}. */
     private static void assertWritesAfterAPause(RedisDeployment owner, RedisDeployment waiter) {
-        Fault pause = owner.node(1).pause();
-        owner.await().until("the master refuses writes", () -> String.valueOf(
-                        owner.node(0).execute("INFO", "replication"))
-                .contains("min_slaves_good_slaves:0"));
+        Fault pause = pauseAReplicaUntil("min_slaves_good_slaves:0", owner);
         String report = owner.describe();
         pause.close();
 
@@ -63,6 +70,38 @@ class RealGoodReplicasTest {
                 EmbeddedRedis external = attachTo(owner.node(0))) {
             owner.node(0).execute("ACL", "SETUSER", "default", "-config|get");
             assertWritesAfterAPause(owner, external);
+        }
+    }
+
+    @Test
+    void shouldResetWhenATestHasLeftTheRequiredReplicaDown() {
+        try (EmbeddedRedis redis = startProcesses()) {
+            redis.node(0).execute("SET", "k", "v");
+            redis.node(1).crash();
+
+            redis.reset();
+
+            assertThat(redis.node(0).execute("SETNX", "k", "v")).isEqualTo(1L);
+            assertThat(redis.node(0).execute("CONFIG", "GET", "min-replicas-to-write"))
+                    .isEqualTo(List.of("min-replicas-to-write", "1"));
+        }
+    }
+
+    @Test
+    void shouldResetAClusterWhenATestHasLeftARequiredReplicaPaused() {
+        try (EmbeddedCluster cluster = ProcessCrashTest.startWith(RealServer.REDIS_7_2, () -> EmbeddedCluster.builder()
+                .masters(1)
+                .replicas(2)
+                .minReplicasToWrite(2)
+                .config("min-replicas-max-lag", "2")
+                .engine(NodeEngine.PROCESS)
+                .start())) {
+            cluster.node(0).execute("SET", "k", "v");
+            pauseAReplicaUntil("min_slaves_good_slaves:1", cluster);
+
+            cluster.reset();
+
+            assertThat(cluster.node(0).execute("SETNX", "k", "v")).isEqualTo(1L);
         }
     }
 
