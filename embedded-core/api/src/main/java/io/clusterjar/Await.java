@@ -143,8 +143,9 @@ public final class Await {
      *
      * <p>With {@code min-replicas-to-write}, this also waits until each master accepts writes, provided that its
      * required replicas are in sync. After a black hole, their acknowledgements can arrive many seconds after their
-     * data. That part is skipped while a fault of the servers or their links is active, other than a crash or a pause.
-     * It is also skipped if the clock is frozen or slowed, except with {@link #fastForward()}.
+     * data. That part is skipped if the clock is frozen or slowed, except with {@link #fastForward()}. It is also
+     * skipped while a fault is active, other than a crash, a pause or one that affects only clients. Request faults
+     * can also affect sentinels, and network faults of clients a managed failover.
      *
      * <p>With Sentinel, every running replica must follow the current master. As in Redis, one that has missed a
      * failover does so only after {@code failover-timeout}, by default three minutes. Use {@link #fastForward()}.
@@ -153,7 +154,7 @@ public final class Await {
      * {@code masterOf(key).isNot(master)} to wait for the failover of an isolated master.
      */
     public void converged() {
-        waiter.waitFor("the deployment to converge", topology::converged);
+        waiter.converged();
     }
 
     /**

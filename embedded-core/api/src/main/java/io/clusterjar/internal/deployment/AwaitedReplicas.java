@@ -3,6 +3,7 @@ package io.clusterjar.internal.deployment;
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.engine.core.GoodReplicas;
 import io.clusterjar.internal.fault.FaultRegistry;
+import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.runtime.virtualnet.Endpoints;
 import io.clusterjar.runtime.virtualnet.Links;
 import java.util.Set;
@@ -50,9 +51,14 @@ final class AwaitedReplicas {
 
     private static boolean isHarmless(FaultRegistry.Entry fault, Deployment deployment) {
         Links links = fault.links();
-        return links == null
-                ? HARMLESS.contains(fault.value().kind())
-                : !includesServer(links.from(), deployment) || !includesServer(links.to(), deployment);
+        if (links == null) {
+            return HARMLESS.contains(fault.value().kind());
+        } else if (fault.target() == Target.REQUESTS) {
+            return deployment.topology().sentinels().isEmpty(); // their requests are intercepted too
+        }
+        boolean affectsOnlyClients =
+                !includesServer(links.from(), deployment) || !includesServer(links.to(), deployment);
+        return affectsOnlyClients && deployment.managedMaster() == null; // a health check is a client
     }
 
     private static boolean includesServer(Endpoints side, Deployment deployment) {

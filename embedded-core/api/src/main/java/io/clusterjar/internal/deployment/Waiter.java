@@ -65,6 +65,18 @@ public final class Waiter {
         waitFor("cluster_state:ok on every running node", deployment.topology()::clusterOk);
     }
 
+    /** Waits until {@link DeploymentTopology#converged} holds. */
+    public void converged() {
+        DeploymentTopology topology = deployment.topology();
+        if (!tryUntil(topology::converged)) {
+            String cause = deployment.holds(topology::isConsistent)
+                    ? ": the replicas are in sync, but min-replicas-to-write needs their ACKs. After a black hole,"
+                            + " those wait for a retransmission, which fastForward() skips"
+                    : "";
+            throw new AwaitTimeoutException(timeoutMessage("for the deployment to converge" + cause));
+        }
+    }
+
     /** Waits for a condition that is evaluated while the nodes run. An exception counts as false. */
     public void poll(String description, Callable<Boolean> condition) {
         deployment.checkOpen();

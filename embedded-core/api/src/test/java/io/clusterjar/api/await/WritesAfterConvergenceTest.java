@@ -14,6 +14,8 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.Fault;
 import io.clusterjar.Network;
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.RedisError;
+import io.clusterjar.RequestPattern;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.testing.Tier;
 import java.io.IOException;
@@ -170,6 +172,8 @@ class WritesAfterConvergenceTest {
         return Stream.of(
                 cause("a crashed replica", redis -> redis.node(1).crash()),
                 cause("a paused replica", redis -> redis.node(1).pause()),
+                cause("a request fault", redis -> redis.when(RequestPattern.command("HGET"))
+                        .answerError(RedisError.LOADING)),
                 cause(
                         "slow clients",
                         redis -> redis.network().repliesToClients().latency(Duration.ofSeconds(1))));
@@ -213,6 +217,16 @@ class WritesAfterConvergenceTest {
                     .contains("NOREPLICAS"));
 
             assertThat(redis.isConverged()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldNameTheAcknowledgementsWhenTheWaitForThemTimesOut() {
+        try (RedisDeployment redis = idle(1).startStepped(1)) {
+            cutAndHeal(redis);
+
+            assertThatThrownBy(() -> redis.await().atMost(Duration.ofSeconds(1)).converged())
+                    .hasMessageContainingAll("ACKs", "fastForward()");
         }
     }
 
