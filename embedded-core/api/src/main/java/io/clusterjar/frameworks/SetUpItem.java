@@ -72,7 +72,8 @@ record SetUpItem(Kind kind, String name) {
             Set<SetUpItem> present = withoutKeys(masters);
             return items.stream()
                     .filter(item -> item.kind == Kind.KEY
-                            ? masters.stream().noneMatch(it -> it.redisNode().storesKey(item.bytes()))
+                            ? masters.stream()
+                                    .noneMatch(it -> it.redisNode().data().storesKey(item.bytes()))
                             : !present.contains(item))
                     .toList();
         });

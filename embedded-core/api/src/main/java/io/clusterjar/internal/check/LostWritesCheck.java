@@ -78,8 +78,10 @@ public final class LostWritesCheck {
                 .stream()
                         .map(deployment.topology()::masterOrNull)
                         .filter(Objects::nonNull)
-                        .max(Comparator.comparing(master ->
-                                master.managedNode().redisNode().storesKey(key.getBytes(StandardCharsets.UTF_8))))
+                        .max(Comparator.comparing(master -> master.managedNode()
+                                .redisNode()
+                                .data()
+                                .storesKey(key.getBytes(StandardCharsets.UTF_8))))
                         .orElseThrow(() -> new InvariantViolation(NAME, "no running master serves key " + key));
     }
 

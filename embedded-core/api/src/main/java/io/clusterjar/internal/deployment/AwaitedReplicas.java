@@ -2,6 +2,7 @@ package io.clusterjar.internal.deployment;
 
 import io.clusterjar.ActiveFault.Kind;
 import io.clusterjar.engine.core.GoodReplicas;
+import io.clusterjar.engine.node.RedisNode;
 import io.clusterjar.internal.fault.FaultRegistry;
 import io.clusterjar.internal.fault.spec.Target;
 import io.clusterjar.runtime.virtualnet.Endpoints;
@@ -33,14 +34,18 @@ final class AwaitedReplicas {
 
     private static boolean lacksAcknowledgements(Server node) {
         GoodReplicas replicas = node.goodReplicas();
-        if (replicas.recent() >= replicas.required()
-                || node.managedNode().dataNode().isStalled()) {
+        if (replicas.recent() >= replicas.required() || isStalled(node)) {
             return false;
         }
         long acknowledging = node.deployment().replicasOf(node).stream()
-                .filter(replica -> !replica.managedNode().dataNode().isStalled())
+                .filter(replica -> !isStalled(replica))
                 .count();
         return acknowledging >= replicas.required();
+    }
+
+    private static boolean isStalled(Server node) {
+        return node.managedNode().dataNode() instanceof RedisNode embedded
+                && embedded.view().isStalled();
     }
 
     /** A fault in any shard counts, because the nodes would detect it during the wait and never converge again. */

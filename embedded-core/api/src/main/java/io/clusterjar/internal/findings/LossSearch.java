@@ -154,6 +154,7 @@ final class LossSearch {
                 && key.index() > 0
                 && holder.node
                         .redisNode()
+                        .data()
                         .storesKey(write.args().get(key.index()).start());
     }
 

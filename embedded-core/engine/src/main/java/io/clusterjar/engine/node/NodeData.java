@@ -110,4 +110,9 @@ public final class NodeData {
     public byte[] execute(int database, Args args) {
         return engine.inProcessCalls().executeUnchecked(database, args);
     }
+
+    /** Returns true if any database has the key, even if it has expired. */
+    public boolean storesKey(byte[] key) {
+        return engine.dataset().databases().all().stream().anyMatch(db -> db.find(key) != null);
+    }
 }

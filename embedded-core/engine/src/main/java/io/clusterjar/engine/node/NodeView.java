@@ -94,6 +94,11 @@ public final class NodeView {
                 flagged(state, NodeFlag.FAIL));
     }
 
+    /** Returns true while the node runs a long script, or has paused its cron. */
+    public boolean isStalled() {
+        return engine.execution().isSuspended() || engine.execution().isCronPaused();
+    }
+
     public NodeVitals vitals() {
         return NodeVitals.of(parts);
     }

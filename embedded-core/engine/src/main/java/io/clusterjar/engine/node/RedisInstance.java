@@ -15,11 +15,6 @@ public interface RedisInstance extends CommandServer {
     /** Returns the replicas that this node counts for {@code min-replicas-to-write} while it is a master. */
     GoodReplicas goodReplicas();
 
-    /** Returns true if the node is known to run a long script, or has paused its cron. */
-    default boolean isStalled() {
-        return false;
-    }
-
     /** Returns how the node's own process has ended by itself, or null. */
     default @Nullable ProcessExit exit() {
         return null;

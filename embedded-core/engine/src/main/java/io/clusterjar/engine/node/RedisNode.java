@@ -288,11 +288,6 @@ public final class RedisNode implements RedisInstance {
         }
     }
 
-    /** Returns true if any database has the key, even if it has expired. */
-    public boolean storesKey(byte[] key) {
-        return parts.engine.dataset().databases().all().stream().anyMatch(db -> db.find(key) != null);
-    }
-
     /** Returns the intercepted requests that have no reply yet. */
     public List<JournalRecord> pendingRequests() {
         return parts.engine.dispatcher().blockedRequests();
@@ -419,12 +414,6 @@ public final class RedisNode implements RedisInstance {
     @Override
     public GoodReplicas goodReplicas() {
         return parts.replication.countGoodReplicas();
-    }
-
-    @Override
-    public boolean isStalled() {
-        return parts.engine.execution().isSuspended()
-                || parts.engine.execution().isCronPaused();
     }
 
     @Override
