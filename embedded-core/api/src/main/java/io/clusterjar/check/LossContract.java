@@ -76,6 +76,9 @@ public record LossContract(
     /**
      * Returns a copy for masters that accept writes only while all replicas are within a maximum lag.
      *
+     * <p>As in Redis, a replica that is loading its snapshot counts for {@code min-replicas-to-write}, although it
+     * applies no writes yet. The lost writes can then span more than this lag, which is reported as a violation.
+     *
      * @param maxLag the value of {@code min-replicas-max-lag}
      * @return the modified copy
      */

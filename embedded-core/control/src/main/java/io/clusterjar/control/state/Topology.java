@@ -24,7 +24,9 @@ record Topology(
         @JsonPropertyDescription("Whether a node is running, and all running nodes report cluster_state:ok.")
         boolean clusterOk,
 
-        @JsonPropertyDescription("Whether all nodes agree on the topology and all replicas have caught up.")
+        @JsonPropertyDescription("Whether all nodes agree on the topology and all replicas have caught up. With"
+                + " min-replicas-to-write, each master whose required replicas are in sync must also accept writes,"
+                + " unless a fault such as a slow link is active, or the clock is frozen or slowed.")
         boolean converged,
 
         @JsonPropertyDescription("The cluster clock.") ClockReading clock,

@@ -200,7 +200,7 @@ record H2(ClassLoader loader) {
             throw error;
         }
         RuntimeException failure =
-                new UnsupportedDatabaseException("This version of H2 cannot be simulated; use 2.0 to 2.4: " + e);
+                new UnsupportedDatabaseException("This version of H2 cannot be simulated; use 2.0 to 2.5: " + e);
         failure.initCause(e);
         return failure;
     }
