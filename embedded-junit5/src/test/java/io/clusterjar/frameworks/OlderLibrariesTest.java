@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a project whose libraries have the minimum versions of docs/reference/supported-versions.md. */
+/** Runs a project with the minimum library versions and the later ones in docs/reference/supported-versions.md. */
 @Tag("slow")
 @Timeout(value = SnippetProject.TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
 class OlderLibrariesTest {
@@ -25,6 +25,19 @@ class OlderLibrariesTest {
     @Test
     void shouldWorkWithTheMinimumVersions() throws Exception {
         SnippetProject.named("oldest").verify(directory, ONE_TEST_PER_CLASS);
+    }
+
+    /** A new project gets these versions, which are newer than those of the build. */
+    @Test
+    void shouldWorkWithTheNewestVersions() throws Exception {
+        SnippetProject.named(
+                        "oldest",
+                        "-Djupiter.version=6.1.3",
+                        "-Dplatform.version=6.1.3",
+                        "-Djedis.version=8.0.2",
+                        "-Dlettuce.version=7.9.0.RELEASE",
+                        "-Dredisson.version=4.8.0")
+                .verify(directory, ONE_TEST_PER_CLASS);
     }
 
     /** These versions take the code paths between those of the oldest and the current versions. */

@@ -25,7 +25,7 @@ class OtherBootVersionsTest {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource("2.7.18, 3.21.0, 27")
+    @CsvSource({"2.7.18, 3.21.0, 27", "4.2.0, 4.8.0, 41"})
     void shouldPassWithManagedVersions(String boot, String redisson, String redissonData) throws Exception {
         BootProject project = BootProject.create("managed", directory);
         project.add(TESTS);

@@ -127,7 +127,12 @@ class JupiterTest {
     static class PerRunCase extends SharedCase {}
 
     @Test
-    void shouldNameTheVersionThatAFeatureNeeds() {
+    void shouldRunAFeatureOrNameTheVersionThatItNeeds() {
+        if (!Test.class.getPackage().getImplementationVersion().startsWith("5.")) {
+            assertThat(Cases.run(Map.of(), OverriddenCase.class, PerRunCase.class))
+                    .isEqualTo(Cases.passing(9));
+            return;
+        }
         assertThat(Cases.run(Map.of(), OverriddenCase.class).failures())
                 .singleElement()
                 .asString()
