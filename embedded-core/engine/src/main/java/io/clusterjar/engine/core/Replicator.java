@@ -23,7 +23,7 @@ public interface Replicator {
         }
 
         @Override
-        public int goodReplicas() {
+        public int goodReplicaCount() {
             return 0;
         }
 
@@ -47,7 +47,7 @@ public interface Replicator {
     boolean isMasterLinkUp();
 
     /** Returns the number of replicas within {@code min-replicas-max-lag}. */
-    int goodReplicas();
+    int goodReplicaCount();
 
     /** Returns the replication offset. */
     long offset();

@@ -29,7 +29,7 @@ final class RoleChecks {
 
         @Override
         public @Nullable Rejection check(Request request) {
-            return replicator.goodReplicas() < settings.minReplicasToWrite ? NOREPLICAS : null;
+            return replicator.goodReplicaCount() < settings.minReplicasToWrite ? NOREPLICAS : null;
         }
     }
 

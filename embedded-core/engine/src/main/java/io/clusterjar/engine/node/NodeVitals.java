@@ -98,7 +98,8 @@ public record NodeVitals(
         return new NodeVitals(
                 replication.isLoading(),
                 parts.scripts.isBusy(),
-                !replication.isReplica() && replication.goodReplicas() < config.number(ConfigKey.MIN_REPLICAS_TO_WRITE),
+                !replication.isReplica()
+                        && replication.goodReplicaCount() < config.number(ConfigKey.MIN_REPLICAS_TO_WRITE),
                 memory.countedBytes() + memory.replicaOutputBytes(),
                 clients,
                 new Link(

@@ -413,7 +413,7 @@ public final class RedisNode implements RedisInstance {
 
     @Override
     public GoodReplicas goodReplicas() {
-        return parts.replication.countGoodReplicas();
+        return parts.replication.goodReplicas();
     }
 
     @Override

@@ -137,12 +137,16 @@ final class Replicas implements SnapshotWriter.IdleListener {
      * loads its snapshot. On an edge machine it does not, because that replica holds no usable copy.
      */
     boolean isReportedOnline(ReplicaLink link) {
-        return link.isOnline() || (replication.guard() == null && link.awaitsFirstAck());
+        return link.isOnline() || (!isEdgeMachine() && link.awaitsFirstAck());
     }
 
     /** Returns the lag as Redis computes it: a difference of whole seconds. An edge machine ignores newlines. */
     long lagSeconds(ReplicaLink link, long nowMs) {
-        return nowMs / 1000 - (replication.guard() == null ? link.ackOrNewlineTimeMs() : link.ackTimeMs()) / 1000;
+        return nowMs / 1000 - (isEdgeMachine() ? link.ackTimeMs() : link.ackOrNewlineTimeMs()) / 1000;
+    }
+
+    private boolean isEdgeMachine() {
+        return replication.guard() != null;
     }
 
     /** Returns the number of online replicas within {@code min-replicas-max-lag}. */

@@ -370,13 +370,13 @@ public final class Replication
     }
 
     @Override
-    public int goodReplicas() {
+    public int goodReplicaCount() {
         boolean enabled = config.number(ConfigKey.MIN_REPLICAS_MAX_LAG) > 0;
         return enabled ? replicas.countGood() : Integer.MAX_VALUE; // a maximum lag of 0 disables the check
     }
 
-    /** Returns the counts behind {@link #goodReplicas}, for waits and reports. */
-    public GoodReplicas countGoodReplicas() {
+    /** Returns the counts behind {@link #goodReplicaCount}, for waits and reports. */
+    public GoodReplicas goodReplicas() {
         return replicas.goodReplicas();
     }
 

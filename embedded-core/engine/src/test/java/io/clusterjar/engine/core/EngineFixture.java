@@ -255,7 +255,7 @@ public final class EngineFixture {
         }
 
         @Override
-        public int goodReplicas() {
+        public int goodReplicaCount() {
             return goodReplicaCount;
         }
 
