@@ -83,7 +83,8 @@ public final class Engine implements Settings.Listener, Pauses.Listener {
 
         CallerChecks.addTo(checks, settings, access, commands);
         checks.set(CommandCheck.Stage.PAUSE, new PauseCheck(pauses, config));
-        memoryCheck = new MemoryCheck(env.time(), ports.memory(), checks, eviction);
+        memoryCheck = new MemoryCheck(
+                env.time(), ports.memory(), checks, eviction, env.config().profile());
         checks.set(CommandCheck.Stage.MEMORY, memoryCheck);
 
         dispatcher = new Dispatcher(

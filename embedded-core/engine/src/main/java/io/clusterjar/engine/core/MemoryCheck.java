@@ -3,12 +3,16 @@ package io.clusterjar.engine.core;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.engine.profile.AdminFeature;
+import io.clusterjar.engine.profile.ServerProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The OOM check for commands that grow the data or a transaction queue. It covers both the JVM heap and
  * {@code maxmemory}, and triggers eviction. The heap is checked once per batch of requests. With enough heap and no
  * {@code maxmemory}, requests skip this check.
+ *
+ * <p>The heap limits a transaction queue in every version, and {@code maxmemory} only in Redis 7.2.
  */
 final class MemoryCheck implements CommandCheck {
     private static final Rejection OOM = Rejection.of(CommandError.outOfMemory().text());
@@ -20,14 +24,16 @@ final class MemoryCheck implements CommandCheck {
     private final Memory memory;
     private final CommandChecks checks;
     private final Eviction eviction;
+    private final ServerProfile profile;
     private boolean heapLow;
     private long lastHeapFullMs = Long.MIN_VALUE;
 
-    MemoryCheck(NodeTime time, Memory memory, CommandChecks checks, Eviction eviction) {
+    MemoryCheck(NodeTime time, Memory memory, CommandChecks checks, Eviction eviction, ServerProfile profile) {
         this.time = time;
         this.memory = memory;
         this.checks = checks;
         this.eviction = eviction;
+        this.profile = profile;
     }
 
     /** Evicts keys and checks the heap before newly received bytes are processed. */
@@ -82,15 +88,15 @@ final class MemoryCheck implements CommandCheck {
     public @Nullable Rejection check(Request request) {
         // No key is evicted while a script or transaction runs.
         boolean full = request.caller().isNested() ? eviction.isFull() : !eviction.evictIfNeeded();
-        boolean grows = request.hasAny(CommandFlag.DENYOOM)
-                || (request.session().inTransaction() && Dispatcher.isQueued(request.command().trait));
-        if (!grows) {
+        boolean growsData = request.hasAny(CommandFlag.DENYOOM);
+        boolean growsQueue = request.session().inTransaction() && Dispatcher.isQueued(request.command().trait);
+        if (!growsData && !growsQueue) {
             return null;
         }
         // the heap reserve exists for the application itself
         if (heapLow && request.caller().kind() != Caller.Kind.IN_PROCESS) {
             return OOM;
         }
-        return full ? OOM : null;
+        return full && (growsData || !profile.has(AdminFeature.QUEUEING_OVER_MAXMEMORY)) ? OOM : null;
     }
 }

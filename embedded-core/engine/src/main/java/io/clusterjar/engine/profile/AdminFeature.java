@@ -35,6 +35,8 @@ public enum AdminFeature implements Feature {
     BGSAVE_CANCEL(VALKEY_8_1, VALKEY_9_1),
     /** An unauthenticated client gets {@code NOAUTH} even for an unknown command or a wrong argument count. */
     EARLY_NOAUTH(VALKEY_9_1),
+    /** Over {@code maxmemory}, a transaction still queues the commands that need no memory. */
+    QUEUEING_OVER_MAXMEMORY(REDIS_7_4, REDIS_8_8, VALKEY_8_1, VALKEY_9_1),
     /** ACL rules can restrict a user to some databases. */
     DATABASE_RULES(VALKEY_9_1),
     /** The subscribers of a channel share one copy of its name. */
