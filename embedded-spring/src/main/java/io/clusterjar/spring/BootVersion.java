@@ -49,6 +49,11 @@ record BootVersion(@Nullable String name) {
         return !isBefore(3, 5);
     }
 
+    /** Returns true if the property {@code lettuce.read-from} exists. */
+    boolean hasReadFromProperty() {
+        return !isBefore(3, 5);
+    }
+
     /** Returns a type of the Redis auto-configuration by its simple name, or null if there is none. */
     @Nullable
     Class<?> redisType(String simpleName) {

@@ -34,6 +34,10 @@ public enum ClientDefaults {
      * old master open. It can also time out while a fault withholds the announcement of the new master, because Lettuce
      * gets the topology from any node.
      *
+     * <p>Under Sentinel, these settings do not cover a power loss, a pause or an isolation: Lettuce stays on the old
+     * master, as in production. Add {@code spring.data.redis.lettuce.read-from=upstream}. Before Spring Boot 3.5, call
+     * {@code readFrom(ReadFrom.UPSTREAM)} in a {@code LettuceClientConfigurationBuilderCustomizer} bean.
+     *
      * <p>With Jedis, this sets only the timeouts. With Jedis and Sentinel, the first command after a failover can fail.
      *
      * @since 0.1.0

@@ -1,5 +1,6 @@
 package io.clusterjar.spring;
 
+import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FailedTest;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
@@ -42,6 +44,10 @@ final class FailedTestListener implements TestExecutionListener {
             List<String> advice = new ArrayList<>(FailoverAdvice.of(deployment, context.getEnvironment())
                     .lines()
                     .toList());
+            if (deployment instanceof EmbeddedSentinel sentinel
+                    && context instanceof ConfigurableApplicationContext configurable) {
+                advice.addAll(SentinelAdvice.of(sentinel, configurable.getBeanFactory()));
+            }
             ContextCleanup cleanup = ContextCleanup.in(context);
             if (cleanup != null) {
                 advice.addAll(cleanup.removedSetUp().reportLines(test.getTestClass()));

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.core.env.Environment;
 
-/** Lists the Lettuce properties that an application lacks to recover from a failover. */
+/** Lists the Lettuce properties that an application lacks to recover from the failover of a cluster. */
 final class FailoverAdvice {
     private static final String ELECTED = "\"kind\":\"elected\"";
     private static final String TIMEOUT = ConnectionProperties.PREFIX + "timeout";

@@ -63,6 +63,13 @@ final class LettuceConnection {
                 && !connection.call("isClosed").isTrue();
     }
 
+    boolean isConnectedTo(int port) {
+        Reflected channel = endpoint.field("channel");
+        return isActive(channel)
+                && channel.call("remoteAddress").value() instanceof InetSocketAddress remote
+                && remote.getPort() == port;
+    }
+
     int reconnects() {
         return reconnects;
     }

@@ -73,6 +73,11 @@ public final class LettuceRecovery implements RecoverableClient {
         return connections(Set.of()).stream().anyMatch(LettuceConnection::isLost);
     }
 
+    /** Returns true if the client has an open channel to this port. */
+    public boolean isConnectedTo(int port) {
+        return connections(Set.of()).stream().anyMatch(it -> it.isConnectedTo(port));
+    }
+
     private void reconnect() {
         List<LettuceConnection> pending = new ArrayList<>(connections(
                 DeploymentMode.of(deployment) == DeploymentMode.SENTINEL
