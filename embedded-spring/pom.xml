@@ -250,6 +250,11 @@
                     <!-- The older Spring Boot needs an older Jedis. -->
                     <exclude>**/SpringDataWithJedisTest.java</exclude>
                     <exclude>**/TurnoverWithJedisTest.java</exclude>
+                    <!-- These use OwnClients, which needs Jedis. -->
+                    <exclude>**/readme/ClientSetUp*</exclude>
+                    <exclude>**/readme/JedisRetryTest.java</exclude>
+                    <exclude>**/readme/LettuceFailoverTest.java</exclude>
+                    <exclude>**/readme/OwnClients*</exclude>
                   </excludes>
                   <reportNameSuffix>older-boot</reportNameSuffix>
                   <!-- The older Spring Boot determines the Lettuce and Netty versions. -->
