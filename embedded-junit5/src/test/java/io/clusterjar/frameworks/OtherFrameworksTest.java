@@ -39,6 +39,7 @@ class OtherFrameworksTest {
                         "MicronautReportTest.shouldFail",
                         "VertxCartTest.shouldStoreTheCart",
                         "GlideCartTest.shouldKeepTheCartWhenItsMasterDies",
+                        "GlideCartTest.shouldKeepTheCartWhenItsMasterIsIsolated",
                         "JUnit4ReportTest.shouldStoreTheCart",
                         "JUnit4ReportTest.shouldFail",
                         "TestNgReportTest.shouldStoreTheCart",
