@@ -8,9 +8,12 @@ import io.clusterjar.engine.port.net.StreamPlane;
  * @since 0.1.0
  */
 public enum Plane {
-    /** Client connections, including those that a node opens for {@code MIGRATE}. */
+    /**
+     * Client connections. They include those that a node opens for {@code MIGRATE}, and the links of a sentinel to
+     * nodes and to other sentinels.
+     */
     CLIENT,
-    /** The cluster bus. */
+    /** The cluster bus. Sentinels do not use it. */
     BUS,
     /** The replication link between a replica and its master. */
     REPLICATION;
