@@ -46,7 +46,7 @@ final class FailedTestListener implements TestExecutionListener {
                     .toList());
             if (deployment instanceof EmbeddedSentinel sentinel
                     && context instanceof ConfigurableApplicationContext configurable) {
-                advice.addAll(SentinelAdvice.of(sentinel, configurable.getBeanFactory()));
+                advice.addAll(SentinelAdvice.of(sentinel, configurable.getBeanFactory(), failure));
             }
             ContextCleanup cleanup = ContextCleanup.in(context);
             if (cleanup != null) {

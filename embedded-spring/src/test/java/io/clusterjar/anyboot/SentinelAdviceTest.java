@@ -9,18 +9,21 @@ import io.clusterjar.Fault;
 import io.clusterjar.spring.ClientDefaults;
 import io.clusterjar.spring.EmbeddedRedisSentinel;
 import io.lettuce.core.ReadFrom;
+import io.lettuce.core.RedisCommandTimeoutException;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration.LettuceClientConfigurationBuilder;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ContextConfiguration;
@@ -51,6 +54,10 @@ class SentinelAdviceTest {
 
     @TestPropertySource(properties = {"spring.redis.client-type=jedis", "spring.data.redis.client-type=jedis"})
     static class WithJedis extends Defaults {}
+
+    @TestPropertySource(
+            properties = {"spring.redis.lettuce.pool.enabled=false", "spring.data.redis.lettuce.pool.enabled=false"})
+    static class Unpooled extends FastFailover {}
 
     @TestPropertySource(properties = PROPERTY)
     static class WithProperty extends FastFailover {}
@@ -85,7 +92,7 @@ class SentinelAdviceTest {
 
         String report = report();
         assertThat(report)
-                .contains("still connected to " + master.name(), METHOD)
+                .contains("stayed on " + master.name(), METHOD, "untilAsserted", "pool.enabled=false")
                 .doesNotContain("timeout=2s");
         assertThat(report.contains(PROPERTY)).isEqualTo(HAS_PROPERTY);
     }
@@ -99,6 +106,23 @@ class SentinelAdviceTest {
         isolation.close();
 
         assertThat(report()).contains(METHOD, Application.PREFIX + "timeout=2s");
+    }
+
+    /** A restart resets a busy connection, so the client may have left the old master before the report is built. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldExplainATimeoutAfterARestartOnlyWhenTheMasterHadLostPower(CrashMode mode) throws Exception {
+        start(new Unpooled());
+        Fault crash = master.crash(mode);
+        awaitFailover();
+        bean(LettuceConnectionFactory.class).resetConnection();
+        write();
+        crash.close();
+
+        assertThat(report()).doesNotContain("Lettuce");
+        assertThat(report(new AssertionError(new RedisCommandTimeoutException()))
+                        .contains(METHOD))
+                .isEqualTo(mode == CrashMode.POWER_LOSS);
     }
 
     @Test
@@ -175,7 +199,10 @@ class SentinelAdviceTest {
     }
 
     private String report() throws Exception {
-        Throwable failure = new AssertionError("the cart is empty");
+        return report(new AssertionError("the cart is empty"));
+    }
+
+    private String report(Throwable failure) throws Exception {
         manager.afterTestExecution(instance, Defaults.class.getDeclaredMethod("test"), failure);
         return failure.getSuppressed()[0].getMessage();
     }
