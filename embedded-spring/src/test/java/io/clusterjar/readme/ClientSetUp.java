@@ -7,6 +7,7 @@ import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.sync.RedisStringCommands;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -17,6 +18,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisSentinelClient;
@@ -28,6 +30,8 @@ enum ClientSetUp {
     JEDIS,
     REDISSON,
     SPRING_WITH_LETTUCE,
+    /** A pipeline has its own connection, and throws other exceptions. */
+    SPRING_PIPELINE_WITH_LETTUCE,
     SPRING_WITH_JEDIS;
 
     static final String MASTER_NAME = "mymaster";
@@ -57,7 +61,8 @@ enum ClientSetUp {
             case LETTUCE -> lettuce(deployment);
             case JEDIS -> jedis(deployment);
             case REDISSON -> redisson(deployment);
-            case SPRING_WITH_LETTUCE -> spring(deployment, "lettuce", OwnClients::lettuceHasNoMaster);
+            case SPRING_WITH_LETTUCE, SPRING_PIPELINE_WITH_LETTUCE ->
+                spring(deployment, "lettuce", OwnClients::lettuceHasNoMaster);
             case SPRING_WITH_JEDIS -> spring(deployment, "jedis", OwnClients::jedisHasNoMaster);
         };
     }
@@ -104,7 +109,7 @@ enum ClientSetUp {
                 redisson::shutdown);
     }
 
-    private static Client spring(RedisDeployment deployment, String type, Predicate<Throwable> hasNoMaster)
+    private Client spring(RedisDeployment deployment, String type, Predicate<Throwable> hasNoMaster)
             throws IOException {
         var application = new SpringApplicationBuilder(DataRedisAutoConfiguration.class)
                 .properties("spring.data.redis.client-type=" + type);
@@ -120,8 +125,16 @@ enum ClientSetUp {
                     propertiesAfter(deployment instanceof EmbeddedSentinel ? "under Sentinel:" : "on a cluster:"));
         }
         var context = application.run();
-        var values = context.getBean(StringRedisTemplate.class).opsForValue();
-        return new Client(values::increment, hasNoMaster, context::close);
+        StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
+        Function<String, Long> incr = this == SPRING_PIPELINE_WITH_LETTUCE
+                ? key -> incrementInPipeline(template, key)
+                : template.opsForValue()::increment;
+        return new Client(incr, hasNoMaster, context::close);
+    }
+
+    private static Long incrementInPipeline(StringRedisTemplate template, String key) {
+        RedisCallback<Long> incr = connection -> connection.stringCommands().incr(key.getBytes(StandardCharsets.UTF_8));
+        return (Long) template.executePipelined(incr).get(0);
     }
 
     /** Returns the lines of the page's block of properties that follows these words. */

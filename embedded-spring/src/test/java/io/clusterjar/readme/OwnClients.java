@@ -119,7 +119,9 @@ final class OwnClients {
                 || e instanceof PartitionException
                 || e instanceof CancellationException // queued for the old master
                 || (e instanceof RedisException && e.getCause() instanceof IOException)
-                || startsWith(e, "Master is currently unknown", "Cannot determine", "Connection closed");
+                || startsWith(e, "Redis command timed out") // a pipeline of Spring
+                || startsWith(e, "Master is currently unknown", "Cannot determine a node to read")
+                || startsWith(e, "Connection closed", "Connection is closed"); // by a topology refresh
     }
 
     static boolean jedisHasNoMaster(Throwable e) {
@@ -132,6 +134,7 @@ final class OwnClients {
         return e instanceof RedisTimeoutException
                 || e instanceof RedisConnectionException
                 || e instanceof RedisNodeNotFoundException
-                || e instanceof SocketException;
+                || e instanceof SocketException
+                || startsWith(e, "Connection reset", "Broken pipe");
     }
 }
