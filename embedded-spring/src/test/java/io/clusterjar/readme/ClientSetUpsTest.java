@@ -104,12 +104,17 @@ class ClientSetUpsTest {
         start(topology);
         master.execute("RPUSH", SLOT, "book");
 
-        clients.forEach((setUp, client) -> {
-            AtomicInteger attempts = new AtomicInteger();
-            assertThatThrownBy(() -> client.increment(SLOT, attempts::incrementAndGet))
-                    .hasStackTraceContaining("WRONGTYPE");
-            assertThat(attempts).as("attempts of %s", setUp).hasValue(1);
-        });
+        clients.keySet().forEach(setUp -> assertFailsAtOnce(setUp, "WRONGTYPE"));
+    }
+
+    /** Spring connects at the first call, and Lettuce wraps the reply in a connection error. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldFailAtOnceWhenTheLoginFails(Topology topology) throws IOException {
+        start(topology);
+        deployment.nodes().forEach(node -> node.execute("CONFIG", "SET", "requirepass", "secret"));
+
+        assertFailsAtOnce(ClientSetUp.SPRING_WITH_LETTUCE, "NOAUTH");
     }
 
     /** A fast-forwarded failover is too short for these replies. */
@@ -132,6 +137,13 @@ class ClientSetUpsTest {
         }
 
         writes.forEach((key, write) -> assertThat(write).as(key).succeedsWithin(RECOVERY_TIMEOUT));
+    }
+
+    private void assertFailsAtOnce(ClientSetUp setUp, String error) {
+        AtomicInteger attempts = new AtomicInteger();
+        assertThatThrownBy(() -> clients.get(setUp).increment(SLOT, attempts::incrementAndGet))
+                .hasStackTraceContaining(error);
+        assertThat(attempts).as("attempts of %s", setUp).hasValue(1);
     }
 
     private void start(Topology topology) throws IOException {

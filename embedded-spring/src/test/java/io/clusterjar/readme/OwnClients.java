@@ -19,8 +19,8 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -99,7 +99,7 @@ final class OwnClients {
             try {
                 return call.get();
             } catch (RuntimeException e) {
-                boolean isFailover = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                boolean isFailover = withCauses(e)
                         .anyMatch(cause -> hasNoMaster.test(cause)
                                 || startsWith(cause, "CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY"));
                 if (!isFailover || System.nanoTime() - deadlineNs > 0) {
@@ -110,17 +110,24 @@ final class OwnClients {
         }
     }
 
+    static Stream<Throwable> withCauses(Throwable e) {
+        Stream<Throwable> causes = Stream.concat(Stream.ofNullable(e.getCause()), Stream.of(e.getSuppressed()));
+        return Stream.concat(Stream.of(e), causes.flatMap(OwnClients::withCauses));
+    }
+
     static boolean startsWith(Throwable e, String... prefixes) {
         return Stream.of(prefixes).anyMatch(String.valueOf(e.getMessage())::startsWith);
     }
 
     static boolean lettuceHasNoMaster(Throwable e) {
         return e instanceof RedisCommandTimeoutException
+                || e instanceof TimeoutException
                 || e instanceof PartitionException
                 || e instanceof CancellationException // queued for the old master
                 || (e instanceof RedisException && e.getCause() instanceof IOException)
                 || startsWith(e, "Redis command timed out") // a pipeline of Spring
                 || startsWith(e, "Master is currently unknown", "Cannot determine a node to read")
+                || startsWith(e, "Cannot determine topology", "Cannot attach to Redis Sentinel")
                 || startsWith(e, "Connection closed", "Connection is closed"); // by a topology refresh
     }
 

@@ -37,7 +37,7 @@ class OwnClientsTest {
                 .map(found -> found.group().stripIndent())
                 .toList();
 
-        assertThat(methods).hasSize(9);
+        assertThat(methods).hasSize(10);
         assertThat(Files.readString(PAGE)).contains(methods);
     }
 
