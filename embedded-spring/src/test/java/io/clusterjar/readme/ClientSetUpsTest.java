@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -115,6 +116,16 @@ class ClientSetUpsTest {
         deployment.nodes().forEach(node -> node.execute("CONFIG", "SET", "requirepass", "secret"));
 
         assertFailsAtOnce(ClientSetUp.SPRING_WITH_LETTUCE, "NOAUTH");
+    }
+
+    /** A connection that opens at the moment of the promotion can fail on every node. */
+    @Test
+    void shouldRetryWhenLettuceCanConnectToNoNode() throws Exception {
+        start(Topology.SENTINEL);
+        deployment.nodes().forEach(ClusterNode::crash);
+
+        assertThat(clients.get(ClientSetUp.SPRING_WITH_LETTUCE).increment(SLOT, deployment::healAll))
+                .isPositive();
     }
 
     /** A fast-forwarded failover is too short for these replies. */

@@ -124,7 +124,7 @@ final class OwnClients {
                 || e instanceof TimeoutException
                 || e instanceof PartitionException
                 || e instanceof CancellationException // queued for the old master
-                || (e instanceof RedisException && e.getCause() instanceof IOException)
+                || (e instanceof RedisException && withCauses(e).anyMatch(IOException.class::isInstance))
                 || startsWith(e, "Redis command timed out") // a pipeline of Spring
                 || startsWith(e, "Master is currently unknown", "Cannot determine a node to read")
                 || startsWith(e, "Cannot determine topology", "Cannot attach to Redis Sentinel")
