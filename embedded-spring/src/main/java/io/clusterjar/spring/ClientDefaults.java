@@ -36,7 +36,9 @@ public enum ClientDefaults {
      *
      * <p>Under Sentinel, these settings do not cover a power loss, a pause or an isolation: Lettuce stays on the old
      * master, as in production. Add {@code spring.data.redis.lettuce.read-from=upstream}. Before Spring Boot 3.5, call
-     * {@code readFrom(ReadFrom.UPSTREAM)} in a {@code LettuceClientConfigurationBuilderCustomizer} bean.
+     * {@code readFrom(ReadFrom.UPSTREAM)} in a {@code LettuceClientConfigurationBuilderCustomizer} bean. If the
+     * application uses transactions, also set {@code spring.data.redis.lettuce.pool.enabled=false}, because those that
+     * fail during a failover can then exhaust a pool.
      *
      * <p>With Jedis, this sets only the timeouts. With Jedis and Sentinel, the first command after a failover can fail.
      *
