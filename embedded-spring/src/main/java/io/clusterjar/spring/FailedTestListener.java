@@ -1,6 +1,5 @@
 package io.clusterjar.spring;
 
-import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.FailedTest;
 import java.util.ArrayList;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
@@ -17,6 +15,9 @@ import org.springframework.test.context.TestExecutionListener;
  * {@code META-INF/spring.factories}.
  */
 final class FailedTestListener implements TestExecutionListener {
+    private static final boolean HAS_LETTUCE =
+            OptionalTypes.has("io.lettuce.core.RedisClient") && OptionalTypes.has(ClientPostProcessor.FACTORY_TYPE);
+
     /** The failure count per method. One listener serves all threads of a test class. */
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
@@ -41,12 +42,9 @@ final class FailedTestListener implements TestExecutionListener {
         RedisDeployment deployment = DeploymentBeans.deploymentIn(context);
         if (deployment != null) {
             String method = test.getTestMethod().getName();
-            List<String> advice = new ArrayList<>(FailoverAdvice.of(deployment, context.getEnvironment())
-                    .lines()
-                    .toList());
-            if (deployment instanceof EmbeddedSentinel sentinel
-                    && context instanceof ConfigurableApplicationContext configurable) {
-                advice.addAll(SentinelAdvice.of(sentinel, configurable.getBeanFactory(), failure));
+            List<String> advice = new ArrayList<>();
+            if (HAS_LETTUCE) {
+                advice.addAll(FailoverAdvice.of(deployment, context, failure));
             }
             ContextCleanup cleanup = ContextCleanup.in(context);
             if (cleanup != null) {

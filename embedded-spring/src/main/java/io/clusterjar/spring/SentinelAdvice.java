@@ -2,106 +2,65 @@ package io.clusterjar.spring;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.access.Handles;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
-import io.clusterjar.frameworks.recovery.Reflected;
-import java.time.Duration;
+import io.clusterjar.spring.FailoverAdvice.Finding;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.data.redis.connection.NamedNode;
+import org.springframework.data.redis.connection.RedisSentinelConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettucePoolingClientConfiguration;
 
-/**
- * Names the remedy for a Lettuce connection factory that stays on a master which the sentinels have replaced. It
- * inspects connections instead of active faults, because a test can heal its fault before the report is built.
- */
+/** Finds the settings that a Lettuce connection factory lacks to leave a master which the sentinels have replaced. */
 final class SentinelAdvice {
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
-    private static final int MAX_CAUSES = 32;
-
     private SentinelAdvice() {}
 
-    /** Returns the lines of the advice, or none if no factory needs it. Creates no bean and no connection. */
-    static List<String> of(EmbeddedSentinel deployment, SingletonBeanRegistry beans, Throwable failure) {
-        try {
-            for (String name : beans.getSingletonNames()) {
-                Object bean = beans.getSingleton(name);
-                Reflected factory = new Reflected(
-                        bean == null ? null : Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean));
-                Optional<ClusterNode> old = ignoresSentinelEvents(factory)
-                        ? replacedMasterOf(factory, deployment, failure)
-                        : Optional.empty();
-                if (old.isPresent()) {
-                    return advice(name, factory, old.get());
-                }
-            }
-            return List.of();
-        } catch (RuntimeException e) { // An unknown library version must not prevent the rest of the report.
-            return List.of("Cannot inspect the connections of Lettuce: " + e);
-        }
-    }
-
-    /** With any {@code ReadFrom}, Spring opens a master/replica connection, which subscribes to the sentinels. */
-    private static boolean ignoresSentinelEvents(Reflected factory) {
-        return factory.isA("LettuceConnectionFactory")
-                && !factory.field("client").isNull() // A mock or a stopped factory has none.
-                && factory.field("configuration").isA("RedisSentinelConfiguration")
-                && factory.field("clientConfiguration")
-                        .call("getReadFrom")
-                        .as(Optional.class)
-                        .isEmpty();
-    }
-
-    private static Optional<ClusterNode> replacedMasterOf(
-            Reflected factory, EmbeddedSentinel deployment, Throwable failure) {
-        String name =
-                factory.field("configuration").call("getMaster").call("getName").as(String.class);
-        if (deployment.sentinels().stream()
-                .noneMatch(it -> it.isRunning() && it.masterNamed(name).isPresent())) {
+    /** Returns a finding if the factory is still connected to a replaced master. */
+    static Optional<Finding> inspect(LettuceFactory factory, EmbeddedSentinel deployment) {
+        NamedNode group = factory.servers() instanceof RedisSentinelConfiguration servers ? servers.getMaster() : null;
+        String name = group == null ? null : group.getName();
+        // With any ReadFrom, Spring opens a master/replica connection, which subscribes to the sentinels.
+        if (name == null || factory.settings().getReadFrom().isPresent()) {
             return Optional.empty();
         }
-        ClusterNode master = deployment.masterNamed(name);
-        LettuceRecovery client = new LettuceRecovery(factory.field("client").as(Object.class), deployment);
-        return deployment.nodes().stream()
-                .filter(node -> !node.equals(master))
-                .filter(node -> client.isConnectedTo(node.port()) || hasTimedOutDuringPowerLoss(node, failure))
-                .findFirst();
+        LettuceRecovery connections = new LettuceRecovery(factory.client(), deployment);
+        return deployment
+                .queryAtomically(() -> promotedMaster(deployment, name))
+                .flatMap(master -> deployment.nodes().stream()
+                        .filter(node -> !node.equals(master) && isConnected(connections, node))
+                        .findFirst())
+                .map(old -> new Finding(factory.bean(), old, remedies(factory)));
     }
 
-    /** Healing a power loss resets a busy connection. The node remains a master until a sentinel demotes it. */
-    private static boolean hasTimedOutDuringPowerLoss(ClusterNode node, Throwable failure) {
-        return node.isRunning()
-                && node.isMaster()
-                && Handles.deployment(node.deployment()).nodeController().isLatestFaultAPowerLoss(Handles.server(node))
-                && Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                        .limit(MAX_CAUSES)
-                        .anyMatch(cause -> new Reflected(cause).isA("RedisCommandTimeoutException"));
+    /** Returns the master with this name, if it results from a failover. Only that raises the epoch from 0. */
+    private static Optional<ClusterNode> promotedMaster(EmbeddedSentinel deployment, String name) {
+        return deployment.sentinels().stream()
+                .filter(sentinel -> sentinel.configEpochOf(name) > 0)
+                .max(Comparator.comparingLong(sentinel -> sentinel.configEpochOf(name)))
+                .flatMap(sentinel -> sentinel.masterNamed(name));
     }
 
-    private static List<String> advice(String bean, Reflected factory, ClusterNode old) {
+    private static boolean isConnected(LettuceRecovery connections, ClusterNode node) {
+        return connections.isConnectedTo(node.port())
+                || node.deployment().clientViews().stream().anyMatch(it -> connections.isConnectedTo(it.portOf(node)));
+    }
+
+    private static List<String> remedies(LettuceFactory factory) {
         List<String> lines = new ArrayList<>();
-        lines.add("a failover occurred, but the bean '" + bean + "' stayed on " + old.name() + ", the old master:");
-        lines.add("  Lettuce does not leave a paused or unreachable master, in production or with FAST_FAILOVER");
+        lines.add("Lettuce queries the sentinels only when it reconnects, in production and with FAST_FAILOVER");
         lines.add(
                 BootVersion.CURRENT.hasReadFromProperty()
-                        ? "  Set " + ConnectionProperties.PREFIX
-                                + "lettuce.read-from=upstream, so that it follows the sentinels"
-                        : "  Call readFrom(ReadFrom.UPSTREAM) in a LettuceClientConfigurationBuilderCustomizer bean");
+                        ? "Set " + ConnectionProperties.PREFIX
+                                + "lettuce.read-from=upstream, so that it follows their events"
+                        : "Call readFrom(ReadFrom.UPSTREAM) in a LettuceClientConfigurationBuilderCustomizer bean");
         lines.add(
-                "  If you create the factory, call readFrom(ReadFrom.UPSTREAM) on LettuceClientConfiguration.builder()");
-        if (DEFAULT_TIMEOUT.equals(
-                factory.field("clientConfiguration").call("getCommandTimeout").value())) {
-            lines.add("  Also set " + ConnectionProperties.PREFIX
-                    + "timeout=2s, or that builder's commandTimeout: a command now blocks for 60s");
+                "If you create the factory, call readFrom(ReadFrom.UPSTREAM) on LettuceClientConfiguration.builder()");
+        FailoverAdvice.timeoutRemedy(factory).ifPresent(lines::add);
+        if (factory.settings() instanceof LettucePoolingClientConfiguration) {
+            lines.add("If the application uses transactions, also set " + ConnectionProperties.PREFIX
+                    + "lettuce.pool.enabled=false: failed ones can exhaust the pool");
         }
-        if (factory.field("clientConfiguration").isA("DefaultLettucePoolingClientConfiguration")) {
-            lines.add("  Failed transactions can then exhaust the pool: set " + ConnectionProperties.PREFIX
-                    + "lettuce.pool.enabled=false");
-        }
-        lines.add("  The switch still takes several seconds, so retry the next command with await().untilAsserted(..)");
         return lines;
     }
 }

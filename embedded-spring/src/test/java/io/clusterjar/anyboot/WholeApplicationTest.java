@@ -142,7 +142,7 @@ class WholeApplicationTest {
 
         assertThat(failure)
                 .hasStackTraceContaining("crash node-")
-                .hasStackTraceContaining(Application.PREFIX + "timeout is not set");
+                .hasStackTraceContaining(Application.PREFIX + "timeout=2s");
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.frameworks.DeploymentState;
-import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,12 +12,13 @@ import org.opentest4j.TestAbortedException;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.core.env.Environment;
+import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestContextManager;
 
 /** The report of a failed test: the cluster state, and advice for a client that is not configured for failovers. */
 class FailedTestListenerTest {
-    private static final String REFRESH = "spring.data.redis.lettuce.cluster.refresh.adaptive";
+    private static final String REFRESH = "spring.data.redis.lettuce.cluster.refresh.period";
 
     abstract static class Case {
         @Autowired
@@ -26,6 +26,9 @@ class FailedTestListenerTest {
 
         @Autowired
         Environment environment;
+
+        @Autowired
+        StringRedisTemplate redis;
 
         void test() {}
     }
@@ -37,7 +40,7 @@ class FailedTestListenerTest {
 
     @SpringBootTest(
             classes = SampleApplication.class,
-            properties = {"spring.data.redis.timeout=60s", REFRESH + "=true"})
+            properties = {"spring.data.redis.timeout=5s", REFRESH + "=5s"})
     @EmbeddedRedisCluster(replicas = 1)
     @DirtiesContext
     static class Prepared extends Case {}
@@ -53,6 +56,7 @@ class FailedTestListenerTest {
             manager.beforeTestMethod(instance, test);
             manager.beforeTestExecution(instance, test);
             if (afterFailover) {
+                instance.redis.hasKey("cart:42");
                 ClusterNode old = instance.cluster.masterOf("cart:42");
                 old.crash();
                 instance.cluster.await().fastForward().masterOf("cart:42").isNot(old);
@@ -76,14 +80,7 @@ class FailedTestListenerTest {
 
         assertThat(report)
                 .containsOnlyOnce("active: crash node-")
-                .contains(
-                        "a failover occurred",
-                        "spring.data.redis.timeout is not set",
-                        "clientDefaults = FAST_FAILOVER",
-                        Unprepared.class.getName());
-        // Lettuce 6 needs adaptive refresh enabled. Lettuce 7, used by Boot 4, enables it by default.
-        assertThat(report.contains(REFRESH))
-                .isEqualTo(ClusterTopologyRefreshOptions.DEFAULT_ADAPTIVE_REFRESH_TRIGGERS.isEmpty());
+                .contains("a failover occurred", "spring.data.redis.timeout=2s", Unprepared.class.getName());
         assertThat(instance.environment.containsProperty("spring.data.redis.timeout"))
                 .isFalse();
     }
@@ -125,7 +122,7 @@ class FailedTestListenerTest {
 
     @Test
     void shouldGiveNoAdviceWhenThereIsNothingToAdvise() throws Exception {
-        assertThat(reportOf(new Unprepared(), false)).contains("faults: none").doesNotContain("fail-over");
-        assertThat(reportOf(new Prepared(), true)).contains("crash node-").doesNotContain("FAST_FAILOVER");
+        assertThat(reportOf(new Unprepared(), false)).contains("faults: none").doesNotContain("a failover");
+        assertThat(reportOf(new Prepared(), true)).contains("crash node-").doesNotContain("a failover");
     }
 }

@@ -63,6 +63,22 @@ class OtherBootVersionsTest {
         shouldPassWithManagedVersions(boot, redisson, redissonData);
     }
 
+    /** This version has the current property names, but Lettuce 6 and no {@code read-from} property. */
+    @Test
+    void shouldRepairATestFromItsReportWithSpringBoot33() throws Exception {
+        BootProject project = BootProject.create("managed", directory);
+        project.add(TESTS);
+        project.add("src/test/resources");
+
+        assertThat(project.test(
+                        "-Dboot=3.3.13",
+                        "-Dredisson=3.37.0",
+                        "-Dredisson.data=33",
+                        "-Pservice-connection",
+                        "-Dtest=RepairFromReportTest"))
+                .containsPattern("Tests run: \\d{2}, Failures: 0, Errors: 0, Skipped: 0\\R");
+    }
+
     @Test
     @Tag("long")
     void shouldPassWithJUnit4AndNoJupiter() throws Exception {

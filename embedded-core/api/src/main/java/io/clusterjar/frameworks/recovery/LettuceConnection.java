@@ -70,6 +70,19 @@ final class LettuceConnection {
                 && remote.getPort() == port;
     }
 
+    boolean isReconnectingTo(int port) {
+        return !isActive(endpoint.field("channel"))
+                && !watchdog().isNull()
+                && watchdog().field("remoteAddress").value() instanceof InetSocketAddress remote
+                && remote.getPort() == port;
+    }
+
+    /** Returns true if a command that has not timed out waits for a reconnect. */
+    boolean hasQueuedCommand() {
+        return endpoint.field("disconnectedBuffer").elements().stream()
+                .anyMatch(command -> !command.call("isDone").isTrue());
+    }
+
     int reconnects() {
         return reconnects;
     }

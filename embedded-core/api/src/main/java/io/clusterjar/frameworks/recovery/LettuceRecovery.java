@@ -78,6 +78,16 @@ public final class LettuceRecovery implements RecoverableClient {
         return connections(Set.of()).stream().anyMatch(it -> it.isConnectedTo(port));
     }
 
+    /** Returns true if the client has lost a channel to this port, and has not opened the next. */
+    public boolean isReconnectingTo(int port) {
+        return connections(Set.of()).stream().anyMatch(it -> it.isReconnectingTo(port));
+    }
+
+    /** Returns true if a command waits for a reconnect to this port. */
+    public boolean hasQueuedCommandFor(int port) {
+        return connections(Set.of()).stream().anyMatch(it -> it.isReconnectingTo(port) && it.hasQueuedCommand());
+    }
+
     private void reconnect() {
         List<LettuceConnection> pending = new ArrayList<>(connections(
                 DeploymentMode.of(deployment) == DeploymentMode.SENTINEL

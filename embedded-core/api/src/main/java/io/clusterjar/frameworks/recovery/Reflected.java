@@ -36,7 +36,10 @@ public record Reflected(@Nullable Object value) {
 
     /** Returns true if the class of the value, or a superclass, has this simple name. */
     public boolean isA(String simpleName) {
-        return classes().stream().anyMatch(type -> type.getSimpleName().equals(simpleName));
+        // getSimpleName() loads the enclosing class, which may need an absent library.
+        return classes().stream()
+                .map(Class::getName)
+                .anyMatch(name -> name.endsWith("." + simpleName) || name.endsWith("$" + simpleName));
     }
 
     public boolean hasField(String name) {

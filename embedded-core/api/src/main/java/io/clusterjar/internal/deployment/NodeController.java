@@ -174,16 +174,6 @@ public final class NodeController implements Resettable {
         return new NodeFault(faults, value, node, heal, awaitHealed);
     }
 
-    /** Returns true if the latest fault of the node, active or healed, is a power loss. */
-    public boolean isLatestFaultAPowerLoss(Server node) {
-        String powerLoss = crashFault(node, CrashMode.POWER_LOSS).description();
-        return launcher.recorder().faultHistory().entries().stream()
-                .filter(entry -> entry.nodes().contains(node.name()))
-                .reduce((earlier, later) -> later)
-                .filter(entry -> entry.fault().description().equals(powerLoss))
-                .isPresent();
-    }
-
     /** Registers a crash caused by a request fault. Called on the node's event loop. */
     private void onKilled(Server node) {
         launcher.ifOpen(() -> crashFault(node, CrashMode.PROCESS).inject(() -> faults.unregister(Kind.PAUSE, node)));

@@ -1,0 +1,166 @@
+package io.clusterjar.anyboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.anyboot.Application.Client;
+import io.clusterjar.anyboot.ReportedApplication.Cluster;
+import io.clusterjar.anyboot.ReportedApplication.Sentinel;
+import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.springframework.boot.SpringBootVersion;
+
+/** Fails a test in a failover, applies what its report names, and requires success. The rows run in parallel. */
+@Tag("slow")
+class RepairFromReportTest {
+    private static final String TIMEOUT = "timeout=2s";
+    private static final String PERIOD = "lettuce.cluster.refresh.period=5s";
+    private static final String ADAPTIVE = "lettuce.cluster.refresh.adaptive=true";
+    private static final String READ_FROM = "lettuce.read-from=upstream";
+
+    private static final boolean HAS_READ_FROM = SpringBootVersion.getVersion().compareTo("3.5") > 0;
+    private static final boolean IS_ADAPTIVE_BY_DEFAULT =
+            !ClusterTopologyRefreshOptions.DEFAULT_ADAPTIVE_REFRESH_TRIGGERS.isEmpty();
+
+    private static final Pattern PROPERTY = Pattern.compile("Set " + Application.PREFIX + "([\\w.-]+=\\w+)");
+    private static final String CUSTOMIZER =
+            "readFrom(ReadFrom.UPSTREAM) in a LettuceClientConfigurationBuilderCustomizer";
+
+    /** The time after which the failing test gives up, as with Awaitility. It exceeds a configured timeout. */
+    private static final int PATIENCE_SECONDS = 4;
+
+    private enum Fault {
+        CRASH,
+        ISOLATION,
+        PAUSE;
+
+        void inject(ClusterNode master) {
+            switch (this) {
+                case CRASH -> master.crash();
+                case ISOLATION -> master.deployment().network().isolate(master);
+                case PAUSE -> master.pause();
+            }
+        }
+    }
+
+    /** @param missing what the report must name; empty if the application recovers as it is */
+    private record Row(Class<?> topology, Fault fault, List<String> settings, List<String> missing) {
+        @Override
+        public String toString() {
+            return topology.getSimpleName() + ", " + fault + ", " + settings;
+        }
+    }
+
+    private final ExecutorService rows = Executors.newFixedThreadPool(12);
+    private final ExecutorService commands = Executors.newCachedThreadPool();
+
+    private static List<Row> table() {
+        List<String> periodUnlessAdaptive = IS_ADAPTIVE_BY_DEFAULT ? List.of() : List.of(PERIOD);
+        List<String> defaultsAtCrash = IS_ADAPTIVE_BY_DEFAULT ? List.of(TIMEOUT) : List.of(TIMEOUT, PERIOD);
+        return List.of(
+                new Row(Cluster.class, Fault.CRASH, List.of(), defaultsAtCrash),
+                new Row(Cluster.class, Fault.CRASH, List.of(TIMEOUT), periodUnlessAdaptive),
+                new Row(Cluster.class, Fault.CRASH, List.of(PERIOD), List.of(TIMEOUT)),
+                new Row(Cluster.class, Fault.CRASH, List.of(ADAPTIVE), List.of(TIMEOUT)),
+                new Row(Cluster.class, Fault.CRASH, List.of(TIMEOUT, ADAPTIVE), List.of()),
+                new Row(Cluster.class, Fault.ISOLATION, List.of(), List.of(TIMEOUT, PERIOD)),
+                new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT), List.of(PERIOD)),
+                new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT, ADAPTIVE), List.of(PERIOD)),
+                new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT, PERIOD), List.of()),
+                new Row(Cluster.class, Fault.PAUSE, List.of(PERIOD), List.of(TIMEOUT)),
+                new Row(Cluster.class, Fault.PAUSE, List.of(ADAPTIVE), List.of(TIMEOUT, PERIOD)),
+                new Row(
+                        Cluster.class,
+                        Fault.PAUSE,
+                        List.of("timeout=30s", "lettuce.cluster.refresh.period=5m"),
+                        List.of(TIMEOUT, PERIOD)),
+                new Row(Sentinel.class, Fault.CRASH, List.of(), List.of()),
+                new Row(Sentinel.class, Fault.CRASH, List.of(TIMEOUT), List.of()),
+                new Row(Sentinel.class, Fault.CRASH, List.of(READ_FROM), List.of()),
+                new Row(Sentinel.class, Fault.ISOLATION, List.of(), List.of(TIMEOUT, READ_FROM)),
+                new Row(Sentinel.class, Fault.ISOLATION, List.of(READ_FROM), List.of()),
+                new Row(Sentinel.class, Fault.PAUSE, List.of(TIMEOUT), List.of(READ_FROM)));
+    }
+
+    @TestFactory
+    List<DynamicTest> shouldRecoverWithWhatTheFirstReportNames() {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Row row : table()) {
+            Future<?> result = rows.submit(() -> repair(row));
+            tests.add(dynamicTest(
+                    row.toString(), () -> assertThat(result).as("%s", row).succeedsWithin(4, TimeUnit.MINUTES)));
+        }
+        return tests;
+    }
+
+    private void repair(Row row) {
+        List<String> settings = new ArrayList<>(row.settings());
+        if (!row.missing().isEmpty()) {
+            String advice = adviceOfFailedTest(row);
+            assertThat(settingsIn(advice)).as(advice).containsExactlyInAnyOrderElementsOf(row.missing());
+            assertThat(advice).contains("untilAsserted");
+            settings.addAll(settingsIn(advice));
+        }
+        try (ReportedApplication application = start(row, settings)) {
+            application.failOver(row.fault()::inject);
+            application.writeWithRetry();
+
+            assertThat(application.advice()).as("advice after the recovery").isEmpty();
+        }
+    }
+
+    /** The write precedes the failover, so that no topology refresh can make it succeed by chance. */
+    private String adviceOfFailedTest(Row row) {
+        try (ReportedApplication application = start(row, row.settings())) {
+            List<Throwable> failure = new ArrayList<>();
+            Consumer<ClusterNode> fault = row.fault()::inject;
+            application.failOver(fault.andThen(master -> failure.add(catchThrowable(
+                    () -> commands.submit(application::write).get(PATIENCE_SECONDS, TimeUnit.SECONDS)))));
+            assertThat(failure).doesNotContainNull();
+            return application.adviceFor(failure.get(0));
+        }
+    }
+
+    private static List<String> settingsIn(String advice) {
+        List<String> settings = new ArrayList<>();
+        PROPERTY.matcher(advice).results().forEach(found -> settings.add(found.group(1)));
+        assertThat(advice).doesNotContain(HAS_READ_FROM ? CUSTOMIZER : READ_FROM);
+        if (advice.contains(CUSTOMIZER)) {
+            settings.add(READ_FROM);
+        }
+        return settings;
+    }
+
+    /** A later setting replaces an earlier one. */
+    private static ReportedApplication start(Row row, List<String> settings) {
+        Application application = new Application(Client.LETTUCE, row.topology());
+        for (String setting : settings) {
+            if (setting.equals(READ_FROM) && !HAS_READ_FROM) {
+                ReportedApplication.readingFromUpstream(application);
+            } else {
+                application.redis(setting.split("=")[0], setting.split("=")[1]);
+            }
+        }
+        return ReportedApplication.start(application);
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        rows.shutdownNow();
+        commands.shutdownNow();
+        assertThat(rows.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    }
+}
