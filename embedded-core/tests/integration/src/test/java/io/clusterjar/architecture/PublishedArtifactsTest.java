@@ -147,7 +147,7 @@ class PublishedArtifactsTest {
         Pom parent = Pom.of("");
         Pom junit5 = Pom.of("embedded-junit5");
         Pom spring = Pom.of("embedded-spring");
-        Pom oldest = Pom.of("embedded-junit5/src/test/frameworks/oldest");
+        Pom oldest = Pom.of("embedded-junit5/src/test/frameworks/library-versions");
 
         assertThat(page("supported-versions.md"))
                 .contains(

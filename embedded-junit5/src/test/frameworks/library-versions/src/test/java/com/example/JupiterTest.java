@@ -157,7 +157,7 @@ class JupiterTest {
                 .isFalse());
     }
 
-    /** Fails on purpose. OlderLibrariesTest checks the report. */
+    /** Fails on purpose. LibraryVersionsTest checks the report. */
     @Test
     @RedisCluster
     void shouldFail(EmbeddedCluster cluster) {

@@ -1,9 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Not part of the reactor. OlderLibrariesTest builds a copy, with clusterjar.jar beside this file. -->
+<!-- Not part of the reactor. LibraryVersionsTest builds a copy, with clusterjar.jar beside this file. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>com.example</groupId>
-  <artifactId>oldest</artifactId>
+  <artifactId>library-versions</artifactId>
   <version>1</version>
 
   <properties>

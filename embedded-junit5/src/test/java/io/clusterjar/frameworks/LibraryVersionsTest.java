@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a project with the minimum library versions and the later ones in docs/reference/supported-versions.md. */
 @Tag("slow")
 @Timeout(value = SnippetProject.TIMEOUT_MINUTES + 1, unit = TimeUnit.MINUTES)
-class OlderLibrariesTest {
+class LibraryVersionsTest {
     private static final String[] ONE_TEST_PER_CLASS = {
         "AssertionsTest.shouldCollectSoftAssertions",
         "ClientsTest.shouldFollowAClusterFailover",
@@ -24,14 +24,14 @@ class OlderLibrariesTest {
 
     @Test
     void shouldWorkWithTheMinimumVersions() throws Exception {
-        SnippetProject.named("oldest").verify(directory, ONE_TEST_PER_CLASS);
+        SnippetProject.named("library-versions").verify(directory, ONE_TEST_PER_CLASS);
     }
 
     /** A new project gets these versions, which are newer than those of the build. */
     @Test
     void shouldWorkWithTheNewestVersions() throws Exception {
         SnippetProject.named(
-                        "oldest",
+                        "library-versions",
                         "-Djupiter.version=6.1.3",
                         "-Dplatform.version=6.1.3",
                         "-Djedis.version=8.0.2",
@@ -45,7 +45,7 @@ class OlderLibrariesTest {
     @Tag("long")
     void shouldWorkWithVersionsInBetween() throws Exception {
         SnippetProject.named(
-                        "oldest",
+                        "library-versions",
                         "-Djupiter.version=5.11.4",
                         "-Dplatform.version=1.11.4",
                         "-Djedis.version=5.0.2",
