@@ -8,7 +8,8 @@ package io.clusterjar;
 public enum CrashMode {
     /**
      * The process is killed, as by {@code kill -9}. Memory is lost, and written files are kept. Connections close
-     * immediately, with a reset if they had unread data, and new connections are refused.
+     * immediately, and new connections are refused. A connection is reset only if the node has left a request unread,
+     * as during a pause; see {@link ServerNode#crash()}.
      *
      * <p>Data that the process had already passed to the kernel is still sent, even if a partition delays it by up to
      * 102 seconds of cluster time. A write can therefore reach a replica after its master has crashed.

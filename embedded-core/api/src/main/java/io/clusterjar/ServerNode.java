@@ -140,7 +140,13 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         controller().resume(server);
     }
 
-    /** Kills the process, like {@code kill -9}. Equivalent to {@code crash(CrashMode.PROCESS)}. */
+    /**
+     * Kills the process, like {@code kill -9}. Equivalent to {@code crash(CrashMode.PROCESS)}.
+     *
+     * <p>Busy connections close in an orderly way. {@code kill -9} resets many of them, but random resets would make
+     * tests flaky. To reset a connection, call {@link #pause()}, send a request on it, and crash the node once the
+     * request has arrived.
+     */
     public Fault crash() {
         return crash(CrashMode.PROCESS);
     }
