@@ -199,8 +199,8 @@ record H2(ClassLoader loader) {
         if (e.getCause() instanceof Error error) {
             throw error;
         }
-        RuntimeException failure =
-                new UnsupportedDatabaseException("This version of H2 cannot be simulated; use 2.0 to 2.5: " + e);
+        RuntimeException failure = new UnsupportedDatabaseException(
+                "This version of H2 cannot be simulated; use 2.4, which is tested: " + e);
         failure.initCause(e);
         return failure;
     }
