@@ -3,25 +3,33 @@ package io.clusterjar.readme;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.RedisClient;
-import io.lettuce.core.api.sync.RedisStringCommands;
+import io.lettuce.core.ScanIterator;
+import io.lettuce.core.api.reactive.RedisStringReactiveCommands;
+import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
+import io.lettuce.core.cluster.api.sync.RedisClusterCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.function.Function;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.redisson.Redisson;
+import org.redisson.api.BatchOptions;
+import org.redisson.api.BatchOptions.ExecutionMode;
+import org.redisson.api.RBatch;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.RedisSentinelClient;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 
 /** The clients of the manual's page on client configuration, built with its code and its properties. */
@@ -30,20 +38,43 @@ enum ClientSetUp {
     JEDIS,
     REDISSON,
     SPRING_WITH_LETTUCE,
-    /** A pipeline has its own connection, and throws other exceptions. */
-    SPRING_PIPELINE_WITH_LETTUCE,
+    /** The page's advice for an application that uses transactions. */
+    SPRING_WITH_LETTUCE_WITHOUT_POOL,
     SPRING_WITH_JEDIS;
 
     static final String MASTER_NAME = "mymaster";
 
-    /** A connected client, with the page's predicate for its errors. */
-    record Client(Function<String, Long> incr, Predicate<Throwable> hasNoMaster, Runnable shutdown)
+    /** The kinds of call. Each increments the key that it is given. */
+    enum Call {
+        PLAIN,
+        ASYNCHRONOUS,
+        REACTIVE,
+        PIPELINE,
+        ATOMIC_BATCH,
+        /** This and the following calls then send a command to all masters. */
+        KEYS,
+        SCAN,
+        CACHE_CLEAR
+    }
+
+    /** A connected client. Only Jedis has a {@code blockingPop}, which occupies a connection of its pool. */
+    record Client(Map<Call, Consumer<String>> calls, Consumer<String> blockingPop, Runnable shutdown)
             implements AutoCloseable {
-        /** Increments the key with the page's retry. */
-        long increment(String key, Runnable afterAttempt) throws InterruptedException {
-            return OwnClients.retry(hasNoMaster, () -> {
+        Client(Map<Call, Consumer<String>> calls, Runnable shutdown) {
+            this(
+                    calls,
+                    key -> {
+                        throw new UnsupportedOperationException("Only the set-ups of Jedis have a blocking call");
+                    },
+                    shutdown);
+        }
+
+        /** Increments the key with the page's retry, and returns the key. */
+        String increment(Call call, String key, Runnable afterAttempt) throws InterruptedException {
+            return OwnClients.retry(() -> {
                 try {
-                    return incr.apply(key);
+                    calls.get(call).accept(key);
+                    return key;
                 } finally {
                     afterAttempt.run();
                 }
@@ -61,9 +92,8 @@ enum ClientSetUp {
             case LETTUCE -> lettuce(deployment);
             case JEDIS -> jedis(deployment);
             case REDISSON -> redisson(deployment);
-            case SPRING_WITH_LETTUCE, SPRING_PIPELINE_WITH_LETTUCE ->
-                spring(deployment, "lettuce", OwnClients::lettuceHasNoMaster);
-            case SPRING_WITH_JEDIS -> spring(deployment, "jedis", OwnClients::jedisHasNoMaster);
+            case SPRING_WITH_LETTUCE, SPRING_WITH_LETTUCE_WITHOUT_POOL -> springWithLettuce(deployment);
+            case SPRING_WITH_JEDIS -> springWithJedis(deployment);
         };
     }
 
@@ -71,26 +101,42 @@ enum ClientSetUp {
         if (deployment instanceof EmbeddedSentinel sentinel) {
             RedisClient client = RedisClient.create();
             var connection = OwnClients.lettuceUnderSentinel(client, sentinel.sentinelAddresses(), MASTER_NAME);
-            return lettuce(client, connection.sync());
+            return new Client(
+                    lettuceCalls(connection.sync(), connection.async(), connection.reactive()), client::shutdown);
         }
         var client = OwnClients.lettuce((EmbeddedCluster) deployment);
-        return lettuce(client, client.connect().sync());
+        var connection = client.connect();
+        return new Client(lettuceCalls(connection.sync(), connection.async(), connection.reactive()), client::shutdown);
     }
 
-    private static Client lettuce(AbstractRedisClient client, RedisStringCommands<String, String> redis) {
-        return new Client(redis::incr, OwnClients::lettuceHasNoMaster, client::shutdown);
+    private static Map<Call, Consumer<String>> lettuceCalls(
+            RedisClusterCommands<String, String> sync,
+            RedisClusterAsyncCommands<String, String> async,
+            RedisStringReactiveCommands<String, String> reactive) {
+        Consumer<String> incr = sync::incr;
+        return Map.of(
+                Call.PLAIN,
+                incr,
+                Call.ASYNCHRONOUS,
+                key -> async.incr(key).toCompletableFuture().join(),
+                Call.REACTIVE,
+                key -> reactive.incr(key).block(),
+                Call.KEYS,
+                incr.andThen(require(key -> sync.keys("*").contains(key))),
+                Call.SCAN,
+                incr.andThen(
+                        require(key -> ScanIterator.scan(sync).stream().toList().contains(key))));
     }
 
+    /** A cluster pipeline depends on the plain calls, which refresh the topology. */
     private static Client jedis(RedisDeployment deployment) {
         UnifiedJedis jedis = deployment instanceof EmbeddedSentinel sentinel
-                ? RedisSentinelClient.builder()
-                        .masterName(MASTER_NAME)
-                        .sentinels(sentinel.sentinelAddresses().stream()
-                                .map(HostAndPort::from)
-                                .collect(Collectors.toSet()))
-                        .build()
+                ? OwnClients.jedisUnderSentinel(sentinel.sentinelAddresses(), MASTER_NAME)
                 : OwnClients.jedis((EmbeddedCluster) deployment);
-        return new Client(jedis::incr, OwnClients::jedisHasNoMaster, jedis::close);
+        return new Client(
+                Map.of(Call.PLAIN, jedis::incr, Call.PIPELINE, key -> incrementInPipeline(jedis, key)),
+                key -> jedis.blpop(0, key),
+                jedis::close);
     }
 
     private static Client redisson(RedisDeployment deployment) {
@@ -104,37 +150,97 @@ enum ClientSetUp {
             redisson = OwnClients.redisson((EmbeddedCluster) deployment);
         }
         return new Client(
-                key -> redisson.getAtomicLong(key).incrementAndGet(),
-                OwnClients::redissonHasNoMaster,
+                Map.of(
+                        Call.PLAIN, key -> redisson.getAtomicLong(key).incrementAndGet(),
+                        Call.ATOMIC_BATCH, key -> incrementInBatch(redisson, key)),
                 redisson::shutdown);
     }
 
-    private Client spring(RedisDeployment deployment, String type, Predicate<Throwable> hasNoMaster)
-            throws IOException {
-        var application = new SpringApplicationBuilder(DataRedisAutoConfiguration.class)
-                .properties("spring.data.redis.client-type=" + type);
-        if (deployment instanceof EmbeddedSentinel sentinel) {
-            application.properties(
-                    "spring.data.redis.sentinel.master=" + MASTER_NAME,
-                    "spring.data.redis.sentinel.nodes=" + String.join(",", sentinel.sentinelAddresses()));
+    private Client springWithLettuce(RedisDeployment deployment) throws IOException {
+        var application = spring(deployment, "lettuce");
+        if (deployment instanceof EmbeddedSentinel) {
+            application.properties(propertiesAfter("under Sentinel:"));
         } else {
-            application.properties("spring.data.redis.cluster.nodes=" + String.join(",", deployment.addresses()));
+            application.properties(propertiesAfter("on a cluster:")).sources(OwnClientsBeans.class);
         }
-        if (type.equals("lettuce")) {
-            application.properties(
-                    propertiesAfter(deployment instanceof EmbeddedSentinel ? "under Sentinel:" : "on a cluster:"));
+        if (this == SPRING_WITH_LETTUCE_WITHOUT_POOL) {
+            application.properties("spring.data.redis.lettuce.pool.enabled=false");
         }
         var context = application.run();
         StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
-        Function<String, Long> incr = this == SPRING_PIPELINE_WITH_LETTUCE
-                ? key -> incrementInPipeline(template, key)
-                : template.opsForValue()::increment;
-        return new Client(incr, hasNoMaster, context::close);
+        Consumer<String> incr = template.opsForValue()::increment;
+        return new Client(
+                Map.of(
+                        Call.PLAIN,
+                        incr,
+                        Call.PIPELINE,
+                        key -> incrementInPipeline(template, key),
+                        Call.KEYS,
+                        incr.andThen(require(key -> template.keys("*").contains(key))),
+                        Call.CACHE_CLEAR,
+                        incr.andThen(require(name -> clearsCache(template, name)))),
+                context::close);
     }
 
-    private static Long incrementInPipeline(StringRedisTemplate template, String key) {
+    private static Client springWithJedis(RedisDeployment deployment) throws IOException {
+        var context = spring(deployment, "jedis")
+                .properties(propertiesAfter("its pool:"))
+                .run();
+        StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
+        Consumer<String> incr = template.opsForValue()::increment;
+        return new Client(
+                Map.of(Call.PLAIN, incr, Call.KEYS, incr.andThen(require(key -> template.keys("*")
+                        .contains(key)))),
+                key -> template.opsForList().leftPop(key, Duration.ZERO),
+                context::close);
+    }
+
+    private static SpringApplicationBuilder spring(RedisDeployment deployment, String type) {
+        var application = new SpringApplicationBuilder(DataRedisAutoConfiguration.class)
+                .properties("spring.data.redis.client-type=" + type);
+        return deployment instanceof EmbeddedSentinel sentinel
+                ? application.properties(
+                        "spring.data.redis.sentinel.master=" + MASTER_NAME,
+                        "spring.data.redis.sentinel.nodes=" + String.join(",", sentinel.sentinelAddresses()))
+                : application.properties("spring.data.redis.cluster.nodes=" + String.join(",", deployment.addresses()));
+    }
+
+    private static void incrementInPipeline(UnifiedJedis jedis, String key) {
+        try (AbstractPipeline pipeline = jedis.pipelined()) {
+            Response<Long> reply = pipeline.incr(key);
+            pipeline.sync();
+            reply.get();
+        }
+    }
+
+    private static void incrementInPipeline(StringRedisTemplate template, String key) {
         RedisCallback<Long> incr = connection -> connection.stringCommands().incr(key.getBytes(StandardCharsets.UTF_8));
-        return (Long) template.executePipelined(incr).get(0);
+        template.executePipelined(incr);
+    }
+
+    private static void incrementInBatch(RedissonClient redisson, String key) {
+        RBatch batch = redisson.createBatch(BatchOptions.defaults().executionMode(ExecutionMode.IN_MEMORY_ATOMIC));
+        batch.getAtomicLong(key).incrementAndGetAsync();
+        batch.execute();
+    }
+
+    /** Returns true once the entry is gone. The cache clears in the background, so a later attempt may see that. */
+    private static boolean clearsCache(StringRedisTemplate template, String name) {
+        String entry = name + "::entry";
+        template.opsForValue().multiSetIfAbsent(Map.of(entry, "stale", name + ":filled", "only once"));
+        Cache cache = RedisCacheManager.create(template.getRequiredConnectionFactory())
+                .getCache(name);
+        cache.clear();
+        return !template.hasKey(entry);
+    }
+
+    /** Fails an attempt that has missed a master, so that the retry repeats it. */
+    private static Consumer<String> require(Predicate<String> reachesKey) {
+        return key -> {
+            if (!reachesKey.test(key)) {
+                throw new IllegalStateException("The command for all masters missed the master of " + key);
+            }
+        };
     }
 
     /** Returns the lines of the page's block of properties that follows these words. */

@@ -2,6 +2,7 @@ package io.clusterjar.readme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.CrashMode;
@@ -10,16 +11,17 @@ import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisError;
 import io.clusterjar.RequestPattern;
+import io.clusterjar.readme.ClientSetUp.Call;
 import io.clusterjar.readme.ClientSetUp.Client;
 import io.clusterjar.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,6 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 
 /** Runs every {@link ClientSetUp} with the page's retry. They share a deployment, so that their timeouts overlap. */
 @Tag("slow")
@@ -44,8 +48,10 @@ class ClientSetUpsTest {
 
     private static final String SLOT = "{cart}";
 
-    /** More than the eight connections of a Jedis pool, because a waiting thread gets another exception. */
+    /** More than the eight connections of a Jedis pool, so that some threads wait for it. */
     private static final int THREADS_PER_CLIENT = 10;
+
+    private static final int PROBE_TIMEOUT_MS = 500;
 
     /** Shorter than Lettuce's default timeout, after which a badly configured client also recovers. */
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(40);
@@ -59,7 +65,10 @@ class ClientSetUpsTest {
         CRASH,
         POWER_LOSS,
         PAUSE,
-        ISOLATION
+        ISOLATION,
+        /** Resets the connections that have unread requests. */
+        CRASH_WHILE_PAUSED,
+        MANUAL_FAILOVER
     }
 
     private final Map<ClientSetUp, Client> clients = new EnumMap<>(ClientSetUp.class);
@@ -75,89 +84,154 @@ class ClientSetUpsTest {
     @ParameterizedTest
     @MethodSource("failovers")
     void shouldWriteToTheNewMaster(Topology topology, Failure failure) throws Exception {
-        start(topology);
-        for (Client client : clients.values()) {
-            client.increment(SLOT, () -> {});
-        }
+        start(topology, ClientSetUp.values());
+        assertSucceed(startWrites("before").results());
         deployment.await().replicated();
 
         switch (failure) {
             case CRASH -> master.crash();
             case POWER_LOSS -> master.crash(CrashMode.POWER_LOSS);
-            case PAUSE -> master.pause();
+            case PAUSE, CRASH_WHILE_PAUSED -> master.pause();
             case ISOLATION -> deployment.network().isolate(master);
+            case MANUAL_FAILOVER -> failOverManually();
         }
-        Map<String, Future<Long>> writes = startWrites();
-        var await = deployment.await().fastForward();
-        ClusterNode promoted = topology == Topology.CLUSTER
-                ? await.masterOf(SLOT).isNot(master)
-                : await.masterNamed(ClientSetUp.MASTER_NAME).isNot(master);
+        Writes writes = startWrites("after");
+        if (failure == Failure.CRASH_WHILE_PAUSED) {
+            assertMasterIsSilent();
+            master.crash();
+        } else {
+            writes.awaitFirstAttempts();
+        }
+        ClusterNode promoted = awaitPromotion();
 
-        writes.forEach((key, write) -> {
-            assertThat(write).as(key).succeedsWithin(RECOVERY_TIMEOUT);
-            assertThat(promoted.execute("GET", key)).as(key).isNotNull();
-        });
+        assertSucceed(writes.results());
+        assertThat(writes.results().keySet())
+                .allSatisfy(
+                        key -> assertThat(promoted.execute("GET", key)).as(key).isNotNull());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldLimitTheWaitForThePoolOfJedis(Topology topology) throws IOException {
+        start(topology, ClientSetUp.JEDIS, ClientSetUp.SPRING_WITH_JEDIS);
+
+        Map<ClientSetUp, CompletableFuture<Object>> firstResults = new EnumMap<>(ClientSetUp.class);
+        clients.forEach((setUp, client) -> firstResults.put(
+                setUp,
+                CompletableFuture.anyOf(Stream.generate(() -> CompletableFuture.runAsync(
+                                () -> client.blockingPop().accept(SLOT), threads))
+                        .limit(THREADS_PER_CLIENT)
+                        .toArray(CompletableFuture<?>[]::new))));
+
+        assertThat(firstResults).allSatisfy((setUp, result) -> assertThat(result)
+                .as("the first call of %s that ends", setUp)
+                .failsWithin(RECOVERY_TIMEOUT)
+                .withThrowableThat()
+                .withStackTraceContaining("Timeout waiting for idle object"));
     }
 
     @ParameterizedTest
     @EnumSource
     void shouldFailAtOnceWhenTheErrorIsPermanent(Topology topology) throws IOException {
-        start(topology);
+        start(topology, ClientSetUp.values());
         master.execute("RPUSH", SLOT, "book");
 
-        clients.keySet().forEach(setUp -> assertFailsAtOnce(setUp, "WRONGTYPE"));
+        clients.forEach((setUp, client) ->
+                client.calls().keySet().forEach(call -> assertFailsAtOnce(setUp, call, "WRONGTYPE")));
     }
 
     /** Spring connects at the first call, and Lettuce wraps the reply in a connection error. */
     @ParameterizedTest
     @EnumSource
     void shouldFailAtOnceWhenTheLoginFails(Topology topology) throws IOException {
-        start(topology);
+        start(topology, ClientSetUp.SPRING_WITH_LETTUCE);
         deployment.nodes().forEach(node -> node.execute("CONFIG", "SET", "requirepass", "secret"));
 
-        assertFailsAtOnce(ClientSetUp.SPRING_WITH_LETTUCE, "NOAUTH");
+        assertFailsAtOnce(ClientSetUp.SPRING_WITH_LETTUCE, Call.PLAIN, "NOAUTH");
     }
 
     /** A connection that opens at the moment of the promotion can fail on every node. */
     @Test
     void shouldRetryWhenLettuceCanConnectToNoNode() throws Exception {
-        start(Topology.SENTINEL);
+        start(Topology.SENTINEL, ClientSetUp.SPRING_WITH_LETTUCE);
         deployment.nodes().forEach(ClusterNode::crash);
 
-        assertThat(clients.get(ClientSetUp.SPRING_WITH_LETTUCE).increment(SLOT, deployment::healAll))
-                .isPositive();
+        clients.get(ClientSetUp.SPRING_WITH_LETTUCE).increment(Call.PLAIN, SLOT, deployment::healAll);
+
+        assertThat(master.execute("GET", SLOT)).isNotNull();
     }
 
     /** A fast-forwarded failover is too short for these replies. */
     @ParameterizedTest
     @EnumSource
     void shouldRetryTheErrorRepliesOfAFailover(Topology topology) throws IOException {
-        start(topology);
-        Map<String, Future<Long>> writes = new LinkedHashMap<>();
+        start(topology, ClientSetUp.values());
+        Map<String, Future<String>> writes = new LinkedHashMap<>();
         for (RedisError error : List.of(
                 RedisError.CLUSTERDOWN,
                 RedisError.LOADING,
                 RedisError.MASTERDOWN,
                 RedisError.NOREPLICAS,
                 RedisError.READONLY)) {
-            clients.forEach((setUp, client) -> {
-                String key = SLOT + setUp + ":" + error.name();
+            clients.forEach((setUp, client) -> client.calls().keySet().forEach(call -> {
+                String key = SLOT + setUp + ":" + call + ":" + error.name();
                 deployment.when(RequestPattern.writes().key(key).nth(1)).answerError(error);
-                writes.put(key, threads.submit(() -> client.increment(key, () -> {})));
-            });
+                writes.put(key, threads.submit(() -> client.increment(call, key, () -> {})));
+            }));
         }
 
-        writes.forEach((key, write) -> assertThat(write).as(key).succeedsWithin(RECOVERY_TIMEOUT));
+        assertSucceed(writes);
     }
 
-    private void assertFailsAtOnce(ClientSetUp setUp, String error) {
+    private void assertFailsAtOnce(ClientSetUp setUp, Call call, String error) {
         AtomicInteger attempts = new AtomicInteger();
-        assertThatThrownBy(() -> clients.get(setUp).increment(SLOT, attempts::incrementAndGet))
+        assertThatThrownBy(() -> clients.get(setUp).increment(call, SLOT, attempts::incrementAndGet))
+                .as("%s of %s", call, setUp)
                 .hasStackTraceContaining(error);
-        assertThat(attempts).as("attempts of %s", setUp).hasValue(1);
+        assertThat(attempts).as("attempts of %s of %s", call, setUp).hasValue(1);
     }
 
-    private void start(Topology topology) throws IOException {
+    /** Reports every write that fails. They share one deadline. */
+    private static void assertSucceed(Map<String, Future<String>> writes) {
+        long deadlineNs = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
+        assertSoftly(softly -> writes.forEach((key, write) -> softly.assertThatCode(
+                        () -> write.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS))
+                .as(key)
+                .doesNotThrowAnyException()));
+    }
+
+    /** Meanwhile, the requests of the other clients reach the master's sockets. */
+    private void assertMasterIsSilent() {
+        HostAndPort address = HostAndPort.from(master.address());
+        assertThatThrownBy(() -> {
+                    try (Jedis probe = new Jedis(address.getHost(), address.getPort(), PROBE_TIMEOUT_MS)) {
+                        probe.ping();
+                    }
+                })
+                .hasStackTraceContaining("timed out");
+    }
+
+    /** Returns when the old master is a replica. Until then, under Sentinel, it accepts writes that are lost. */
+    private void failOverManually() {
+        deployment.await().fastForward().converged();
+        if (deployment instanceof EmbeddedSentinel sentinel) {
+            sentinel.sentinels().get(0).execute("SENTINEL", "FAILOVER", ClientSetUp.MASTER_NAME);
+        } else {
+            ((EmbeddedCluster) deployment).replicasOf(master).get(0).execute("CLUSTER", "FAILOVER");
+        }
+        awaitPromotion();
+        deployment.await().fastForward().converged();
+        assertThat(master.isMaster()).as("the old master is a master").isFalse();
+    }
+
+    private ClusterNode awaitPromotion() {
+        var await = deployment.await().fastForward();
+        return deployment instanceof EmbeddedSentinel
+                ? await.masterNamed(ClientSetUp.MASTER_NAME).isNot(master)
+                : await.masterOf(SLOT).isNot(master);
+    }
+
+    private void start(Topology topology, ClientSetUp... setUps) throws IOException {
         if (topology == Topology.CLUSTER) {
             EmbeddedCluster cluster =
                     EmbeddedCluster.builder().masters(3).replicas(1).start();
@@ -168,29 +242,37 @@ class ClientSetUpsTest {
             deployment = sentinel;
             master = sentinel.masterNamed(ClientSetUp.MASTER_NAME);
         }
-        for (ClientSetUp setUp : ClientSetUp.values()) {
+        for (ClientSetUp setUp : setUps) {
             clients.put(setUp, setUp.connect(deployment));
         }
     }
 
-    /** Returns the writes by key once an attempt of each client has ended, so that the retry gets its exception. */
-    private Map<String, Future<Long>> startWrites() throws InterruptedException {
-        Map<String, Future<Long>> writes = new LinkedHashMap<>();
-        List<CountDownLatch> firstAttempts = new ArrayList<>();
-        clients.forEach((setUp, client) -> {
+    /** Starts every call of every client, each with its own key. */
+    private Writes startWrites(String phase) {
+        Writes writes = new Writes(new LinkedHashMap<>(), new LinkedHashMap<>());
+        clients.forEach((setUp, client) -> client.calls().keySet().forEach(call -> {
+            String name = setUp + ":" + call;
             CountDownLatch attempt = new CountDownLatch(1);
-            firstAttempts.add(attempt);
-            for (int i = 0; i < THREADS_PER_CLIENT; i++) {
-                String key = SLOT + setUp + ":" + i;
-                writes.put(key, threads.submit(() -> client.increment(key, attempt::countDown)));
+            if (call != Call.ATOMIC_BATCH) { // Redisson itself repeats a batch for 20 seconds
+                writes.firstAttempts().put(name, attempt);
             }
-        });
-        for (CountDownLatch attempt : firstAttempts) {
-            assertThat(attempt.await(RECOVERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                    .as("a call to the failed master ends")
-                    .isTrue();
-        }
+            for (int i = 0; i < (call == Call.PLAIN ? THREADS_PER_CLIENT : 1); i++) {
+                String key = SLOT + name + ":" + phase + i;
+                writes.results().put(key, threads.submit(() -> client.increment(call, key, attempt::countDown)));
+            }
+        }));
         return writes;
+    }
+
+    private record Writes(Map<String, Future<String>> results, Map<String, CountDownLatch> firstAttempts) {
+        /** Waits until an attempt of each call has ended, so that the retry gets its exception. */
+        void awaitFirstAttempts() throws InterruptedException {
+            for (var attempt : firstAttempts.entrySet()) {
+                assertThat(attempt.getValue().await(RECOVERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                        .as("an attempt of %s ends", attempt.getKey())
+                        .isTrue();
+            }
+        }
     }
 
     @AfterEach

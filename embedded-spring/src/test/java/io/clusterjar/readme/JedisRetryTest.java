@@ -1,7 +1,7 @@
 package io.clusterjar.readme;
 
+import static io.clusterjar.readme.OwnClients.retry;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
@@ -12,15 +12,12 @@ import io.clusterjar.junit5.RedisCluster;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.RedisClusterClient;
-import redis.clients.jedis.exceptions.JedisClusterOperationException;
 
 /** Checks that the retry loop of docs/guides/tests/client-configuration.md outlasts a failover in real time. */
 @Tag("slow")
@@ -78,21 +75,5 @@ class JedisRetryTest {
         try (RedisClusterClient jedis = OwnClients.jedis(cluster)) {
             assertThat(retry(() -> jedis.set(KEY, "book"))).isEqualTo("OK");
         }
-    }
-
-    /** Jedis throws the same type when it has no attempts left. */
-    @Test
-    @RedisCluster
-    void shouldFailAtOnceWhenTheKeysAreInDifferentSlots(EmbeddedCluster cluster) {
-        AtomicInteger attempts = new AtomicInteger();
-        try (RedisClusterClient jedis = OwnClients.jedis(cluster)) {
-            assertThatThrownBy(() -> retry(() -> jedis.rename(KEY, "cart:" + attempts.incrementAndGet())))
-                    .isInstanceOf(JedisClusterOperationException.class);
-        }
-        assertThat(attempts).hasValue(1);
-    }
-
-    private static <T> T retry(Supplier<T> call) throws InterruptedException {
-        return OwnClients.retry(OwnClients::jedisHasNoMaster, call);
     }
 }

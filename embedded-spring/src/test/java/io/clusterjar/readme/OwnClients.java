@@ -3,37 +3,29 @@ package io.clusterjar.readme;
 import io.clusterjar.EmbeddedCluster;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
-import io.lettuce.core.RedisCommandTimeoutException;
-import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
-import io.lettuce.core.cluster.PartitionException;
 import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
-import java.io.IOException;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
-import org.redisson.client.RedisConnectionException;
-import org.redisson.client.RedisNodeNotFoundException;
-import org.redisson.client.RedisTimeoutException;
 import org.redisson.config.Config;
+import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.RedisSentinelClient;
 
 /** The code of docs/guides/tests/client-configuration.md. {@link ClientSetUpsTest} runs it under each fault. */
 final class OwnClients {
@@ -44,13 +36,15 @@ final class OwnClients {
         ClusterTopologyRefreshOptions refresh = ClusterTopologyRefreshOptions.builder()
                 .enableAllAdaptiveRefreshTriggers() // refresh after MOVED, ASK and reconnects
                 .adaptiveRefreshTriggersTimeout(Duration.ofSeconds(1)) // at most once a second
-                .enablePeriodicRefresh(Duration.ofSeconds(5)) // an unresponsive master fires no trigger
+                .enablePeriodicRefresh(Duration.ofSeconds(5)) // a silent master fires no trigger
                 .build();
         RedisClusterClient client = RedisClusterClient.create(cluster.addresses().stream()
                 .map(it -> RedisURI.create("redis://" + it + "?timeout=2s")) // limits a topology refresh
                 .toList());
         client.setOptions(ClusterClientOptions.builder()
                 .topologyRefreshOptions(refresh)
+                .nodeFilter(node -> !node.is(RedisClusterNode.NodeFlag.FAIL)
+                        || !node.getSlots().isEmpty())
                 .timeoutOptions(TimeoutOptions.enabled(Duration.ofSeconds(2))) // the default is 60s
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(Duration.ofSeconds(1))
@@ -74,12 +68,25 @@ final class OwnClients {
     static redis.clients.jedis.RedisClusterClient jedis(EmbeddedCluster cluster) {
         return redis.clients.jedis.RedisClusterClient.builder()
                 .nodes(cluster.addresses().stream().map(HostAndPort::from).collect(Collectors.toSet()))
-                .clientConfig(DefaultJedisClientConfig.builder()
-                        .connectionTimeoutMillis(1_000)
-                        .socketTimeoutMillis(1_000) // the cost of each attempt on an unresponsive node
-                        .build())
+                .clientConfig(
+                        DefaultJedisClientConfig.builder().timeoutMillis(1_000).build())
+                .poolConfig(limitedPool())
                 .maxTotalRetriesDuration(Duration.ofSeconds(5)) // limits one call
                 .build();
+    }
+
+    static RedisSentinelClient jedisUnderSentinel(List<String> sentinels, String masterName) {
+        return RedisSentinelClient.builder()
+                .masterName(masterName)
+                .sentinels(sentinels.stream().map(HostAndPort::from).collect(Collectors.toSet()))
+                .poolConfig(limitedPool())
+                .build();
+    }
+
+    static ConnectionPoolConfig limitedPool() {
+        ConnectionPoolConfig pool = new ConnectionPoolConfig();
+        pool.setMaxWait(Duration.ofSeconds(1)); // by default, a thread can wait forever for the old master's pool
+        return pool;
     }
 
     static RedissonClient redisson(EmbeddedCluster cluster) {
@@ -93,16 +100,13 @@ final class OwnClients {
         return Redisson.create(config);
     }
 
-    static <T> T retry(Predicate<Throwable> hasNoMaster, Supplier<T> call) throws InterruptedException {
+    static <T> T retry(Supplier<T> call) throws InterruptedException {
         long deadlineNs = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {
             try {
                 return call.get();
             } catch (RuntimeException e) {
-                boolean isFailover = withCauses(e)
-                        .anyMatch(cause -> hasNoMaster.test(cause)
-                                || startsWith(cause, "CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY"));
-                if (!isFailover || System.nanoTime() - deadlineNs > 0) {
+                if (isPermanent(e) || System.nanoTime() - deadlineNs > 0) {
                     throw e;
                 }
                 Thread.sleep(500);
@@ -110,38 +114,18 @@ final class OwnClients {
         }
     }
 
-    static Stream<Throwable> withCauses(Throwable e) {
-        Stream<Throwable> causes = Stream.concat(Stream.ofNullable(e.getCause()), Stream.of(e.getSuppressed()));
-        return Stream.concat(Stream.of(e), causes.flatMap(OwnClients::withCauses));
+    static boolean isPermanent(Throwable e) {
+        // If Lettuce can connect to no node, it adds the error of each as a suppressed exception.
+        var nodes = causes(e).flatMap(it -> Stream.of(it.getSuppressed())).toList();
+        return hasCode(e, "ERR|WRONGTYPE|NOAUTH|WRONGPASS|NOPERM|CROSSSLOT|NOSCRIPT")
+                || (!nodes.isEmpty() && nodes.stream().allMatch(it -> hasCode(it, "NOAUTH|WRONGPASS")));
     }
 
-    static boolean startsWith(Throwable e, String... prefixes) {
-        return Stream.of(prefixes).anyMatch(String.valueOf(e.getMessage())::startsWith);
+    static boolean hasCode(Throwable e, String codes) {
+        return causes(e).anyMatch(it -> String.valueOf(it.getMessage()).matches("(?s)(" + codes + ") .*"));
     }
 
-    static boolean lettuceHasNoMaster(Throwable e) {
-        return e instanceof RedisCommandTimeoutException
-                || e instanceof TimeoutException
-                || e instanceof PartitionException
-                || e instanceof CancellationException // queued for the old master
-                || (e instanceof RedisException && withCauses(e).anyMatch(IOException.class::isInstance))
-                || startsWith(e, "Redis command timed out") // a pipeline of Spring
-                || startsWith(e, "Master is currently unknown", "Cannot determine a node to read")
-                || startsWith(e, "Cannot determine topology", "Cannot attach to Redis Sentinel")
-                || startsWith(e, "Connection closed", "Connection is closed"); // by a topology refresh
-    }
-
-    static boolean jedisHasNoMaster(Throwable e) {
-        return e instanceof JedisConnectionException
-                || startsWith(e, "No more cluster attempts left", "Cluster retry deadline exceeded")
-                || startsWith(e, "Could not get a resource"); // the pool of the old master has closed
-    }
-
-    static boolean redissonHasNoMaster(Throwable e) {
-        return e instanceof RedisTimeoutException
-                || e instanceof RedisConnectionException
-                || e instanceof RedisNodeNotFoundException
-                || e instanceof SocketException
-                || startsWith(e, "Connection reset", "Broken pipe");
+    static Stream<Throwable> causes(Throwable e) {
+        return Stream.iterate(e, Objects::nonNull, Throwable::getCause).limit(10); // causes can form a cycle
     }
 }

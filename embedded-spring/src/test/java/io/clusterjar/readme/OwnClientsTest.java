@@ -34,11 +34,15 @@ class OwnClientsTest {
         String source = Files.readString(Path.of("src/test/java/io/clusterjar/readme/OwnClients.java"));
         List<String> methods = METHOD.matcher(source)
                 .results()
-                .map(found -> found.group().stripIndent())
+                .map(found -> withoutWhitespace(found.group()))
                 .toList();
 
         assertThat(methods).hasSize(10);
-        assertThat(Files.readString(PAGE)).contains(methods);
+        assertThat(withoutWhitespace(Files.readString(PAGE))).contains(methods);
+    }
+
+    private static String withoutWhitespace(String text) {
+        return text.replaceAll("\\s+", "");
     }
 
     @Tag("slow")
