@@ -38,7 +38,8 @@ public enum ClientDefaults {
      * master, as in production. Add {@code spring.data.redis.lettuce.read-from=upstream}. Before Spring Boot 3.5, call
      * {@code readFrom(ReadFrom.UPSTREAM)} in a {@code LettuceClientConfigurationBuilderCustomizer} bean. If the
      * application uses transactions, also set {@code spring.data.redis.lettuce.pool.enabled=false}, because those that
-     * fail during a failover can then exhaust a pool.
+     * fail during a failover can exhaust a pool. Without a pool, each pipeline or transaction connects to every node
+     * and sentinel.
      *
      * <p>With Jedis, this sets only the timeouts. With Jedis and Sentinel, the first command after a failover can fail.
      *
