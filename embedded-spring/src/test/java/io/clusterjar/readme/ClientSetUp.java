@@ -220,8 +220,9 @@ enum ClientSetUp {
 
     private static void incrementInBatch(RedissonClient redisson, String key) {
         RBatch batch = redisson.createBatch(BatchOptions.defaults().executionMode(ExecutionMode.IN_MEMORY_ATOMIC));
-        batch.getAtomicLong(key).incrementAndGetAsync();
+        var reply = batch.getAtomicLong(key).incrementAndGetAsync();
         batch.execute();
+        reply.toCompletableFuture().join();
     }
 
     /** Returns true once the entry is gone. The cache clears in the background, so a later attempt may see that. */
