@@ -37,10 +37,15 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code QUIT} closes the connection without a reply.
  *   <li>If a server is lost during a multi-key {@code MGET}, the proxy replies with an error and closes the connection.
+ *   <li>When an ejection has expired, the next request ends it. If that is an {@code MGET}, {@code MSET} or {@code DEL}
+ *       of several keys, some keys can go to the wrong server.
  *   <li>{@code redis_db} has no effect together with {@code redis_auth}.
  *   <li>A server that replies {@code LOADING}, {@code BUSY} or {@code OOM} counts as failed, and the client gets
  *       {@code ERR Invalid argument}.
  * </ul>
+ *
+ * <p>Through a race, nutcracker also ejects a server that is at {@code maxclients}. The emulation does not. Statistics
+ * can differ in rare cases, and so can the error or reply that precedes a disconnection.
  *
  * @since 0.1.0
  */

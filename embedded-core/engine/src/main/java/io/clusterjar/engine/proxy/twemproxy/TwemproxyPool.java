@@ -92,14 +92,16 @@ final class TwemproxyPool {
         return router.serverOf(buffer, offset, length);
     }
 
-    /** Restores servers whose ejection has expired, then returns true if all are still ejected. */
+    /** Returns true if all servers are ejected, and no ejection has expired. */
     boolean allEjected() {
-        if (nextRetryNs != 0 && ports.clock().monotonicNs() > nextRetryNs) {
-            rebuildRing();
-        }
-        return router.isEmpty();
+        return router.isEmpty() && !hasExpiredEjection();
     }
 
+    private boolean hasExpiredEjection() {
+        return nextRetryNs != 0 && ports.clock().monotonicNs() > nextRetryNs;
+    }
+
+    /** Sends a request to a key's server. Only this ends an ejection, so a split before it uses the old ring. */
     void forward(
             UpstreamRequest pending,
             byte[] keyBuffer,
@@ -108,7 +110,10 @@ final class TwemproxyPool {
             byte[] buffer,
             int offset,
             int length) {
-        if (allEjected()) {
+        if (hasExpiredEjection()) {
+            rebuildRing();
+        }
+        if (router.isEmpty()) {
             pending.onDisconnect(DisconnectReason.REFUSED);
             return;
         }

@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,11 +71,15 @@ class EjectionLikeNutcrackerTest {
                 .toList();
     }
 
-    /** Nutcracker has no clock to freeze, so a run that was too slow is repeated with a longer ejection. */
     @Test
     void shouldEjectAFailedServerAndRestoreItLater() {
-        int retryMs = RETRY_MS;
-        while (!compareEjection(retryMs)) {
+        repeatUntilInTime(RETRY_MS, this::compareEjection);
+    }
+
+    /** Nutcracker has no clock to freeze, so a run that was too slow is repeated with a longer ejection. */
+    private void repeatUntilInTime(int firstRetryMs, IntPredicate comparison) {
+        int retryMs = firstRetryMs;
+        while (!comparison.test(retryMs)) {
             servers.forEach(EmbeddedRedis::close);
             servers.clear();
             retryMs *= 2;
@@ -136,6 +142,59 @@ class EjectionLikeNutcrackerTest {
 
     private static List<String> errorsOf(List<String> replies) {
         return replies.stream().filter(reply -> reply.startsWith("-")).toList();
+    }
+
+    /** The servers keep their data, but a key whose part goes to another server is not found. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void shouldSplitTheFirstMgetAfterAnEjectionByTheOldRing(int ejected) {
+        repeatUntilInTime(300, retryMs -> compareMgetAfterEjection(ejected, retryMs));
+    }
+
+    /** Returns false if an ejection may have ended before the last one began. */
+    private boolean compareMgetAfterEjection(int ejected, int retryMs) {
+        Map<String, String> values = Map.of(
+                "redis", "true",
+                "auto_eject_hosts", "true",
+                "server_failure_limit", "1",
+                "server_retry_timeout", Integer.toString(retryMs));
+        List<String> lines = startServers(3);
+        List<String> mget = Stream.concat(Stream.of("MGET"), KEYS.stream()).toList();
+        try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)));
+                ProxySocket reference = ProxySocket.withLongTimeout(nutcracker.port(0))) {
+            TwemproxyServer proxy = startProxy(values, lines);
+            try (ProxySocket embedded =
+                    ProxySocket.withLongTimeout(proxy.address().port())) {
+                incrementAll(reference);
+                incrementAll(embedded);
+                long startNs = System.nanoTime();
+                for (int i = 0; i < ejected; i++) {
+                    String count = "\"server_ejects\":" + (i + 1);
+                    servers.get(i).node(0).execute("CLIENT", "KILL", "TYPE", "normal");
+                    servers.get(i)
+                            .await()
+                            .until(
+                                    "both proxies have ejected the server",
+                                    () -> nutcracker.stats().contains(count)
+                                            && readStats(proxy.statsAddress().port())
+                                                    .contains(count));
+                }
+                if (hasElapsed(startNs, retryMs)) {
+                    return false;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(retryMs + 50L)); // nutcracker uses real time
+
+                String request = ProxySocket.request(mget);
+                assertThat(embedded.exchange(request, 1))
+                        .isEqualTo(reference.exchange(request, 1))
+                        .contains("$-1");
+                assertThat(embedded.exchange(request, 1))
+                        .isEqualTo(reference.exchange(request, 1))
+                        .doesNotContain("$-1");
+                return true;
+            }
+        }
     }
 
     @Test
