@@ -29,6 +29,11 @@ public final class Upstream implements StreamHandler {
         /** Called when the connection closes, before its pending requests fail. */
         void onDisconnect(Upstream link, DisconnectReason reason);
 
+        /** Returns false if a request can time out only once the connection is established. */
+        default boolean timesOutWhileConnecting() {
+            return true;
+        }
+
         /** Inspects a reply before it is matched to a request. Returns true to consume it, as for a Pub/Sub message. */
         default boolean intercept(Upstream link, byte[] buffer, int offset, int length) {
             return false;
@@ -51,7 +56,7 @@ public final class Upstream implements StreamHandler {
      * Starts to connect.
      *
      * @param connector opens a stream with the given handler
-     * @param timeoutMs the reply timeout, including the time to connect; 0 or less for none
+     * @param timeoutMs the reply timeout, counted from {@link #send}; 0 or less for none
      */
     public Upstream(NodePorts ports, Function<StreamHandler, Stream> connector, Owner owner, long timeoutMs) {
         this(ports, connector, owner, timeoutMs, false);
@@ -119,7 +124,7 @@ public final class Upstream implements StreamHandler {
     private void checkTimeout() {
         timeoutTimer = null;
         UpstreamRequest first = pendingRequests.peek();
-        if (closed || first == null) {
+        if (closed || first == null || !open && !owner.timesOutWhileConnecting()) {
             return;
         }
         long remainingNs = first.sentNs + timeoutMs * NANOS_PER_MILLI - clock.runningNs();
@@ -178,6 +183,9 @@ public final class Upstream implements StreamHandler {
     @Override
     public void onOpen(Stream opened) {
         open = true;
+        if (timeoutMs > 0 && timeoutTimer == null && !pendingRequests.isEmpty()) {
+            timeoutTimer = timers.after(0, this::checkTimeout); // the timeout has expired during the connect
+        }
         owner.onOpen(this);
     }
 

@@ -15,16 +15,16 @@ final class Authority {
      * The permissions of a client. The password and prefixes have one char per byte.
      *
      * @param password empty for unauthenticated clients
-     * @param access the highest permitted access level
+     * @param access the highest permitted access level, or null to permit nothing
      * @param readable prefixes of readable keys; empty for all keys
      * @param writable prefixes of writable keys; empty for all keys
      */
-    record Permissions(String password, Access access, List<String> readable, List<String> writable) {
+    record Permissions(String password, @Nullable Access access, List<String> readable, List<String> writable) {
         static final Permissions ALL = new Permissions("", Access.ADMIN, List.of(), List.of());
 
         /** Returns true if {@code command} is permitted on the given routing key. */
         boolean allows(PredixyCommand command, byte[] buffer, int offset, int length) {
-            if (command.access().compareTo(access) > 0) {
+            if (access == null || command.access().compareTo(access) > 0) {
                 return false;
             }
             List<String> prefixes = command.access() == Access.READ ? readable : writable;
@@ -61,10 +61,10 @@ final class Authority {
     }
 
     private static Permissions parsePermissions(ConfNode node) {
-        Access access = Access.READ;
-        List<String> both = List.of();
-        @Nullable List<String> readable = null;
-        @Nullable List<String> writable = null;
+        @Nullable Access access = null;
+        List<String> both = new ArrayList<>();
+        List<String> readable = new ArrayList<>();
+        List<String> writable = new ArrayList<>();
         for (ConfNode line : node.requireBlock()) {
             if (line.is("Mode")) {
                 access = switch (line.value().toLowerCase(Locale.ROOT)) {
@@ -74,17 +74,17 @@ final class Authority {
                     default -> throw line.error("must be read, write or admin");
                 };
             } else if (line.is("KeyPrefix")) {
-                both = List.of(line.rawValue().split("\\s+"));
+                both.addAll(List.of(line.rawValue().split("\\s+")));
             } else if (line.is("ReadKeyPrefix")) {
-                readable = List.of(line.rawValue().split("\\s+"));
+                readable.addAll(List.of(line.rawValue().split("\\s+")));
             } else if (line.is("WriteKeyPrefix")) {
-                writable = List.of(line.rawValue().split("\\s+"));
+                writable.addAll(List.of(line.rawValue().split("\\s+")));
             } else {
                 throw line.error("is unknown");
             }
         }
         return new Permissions(
-                node.rawValue(), access, readable == null ? both : readable, writable == null ? both : writable);
+                node.rawValue(), access, readable.isEmpty() ? both : readable, writable.isEmpty() ? both : writable);
     }
 
     boolean hasPasswords() {

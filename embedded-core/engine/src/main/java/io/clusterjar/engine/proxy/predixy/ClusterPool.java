@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A pool of Redis Cluster nodes. Polls {@code CLUSTER NODES} on a random node and keeps one group per master. */
@@ -19,6 +20,8 @@ final class ClusterPool extends ServerPool {
     private final Map<String, ServerGroup> byMaster = new HashMap<>();
     /** True from a reset until the first {@code CLUSTER NODES} reply. */
     private boolean topologyUnknown;
+    /** The unanswered queries of the last {@link #load}; not positive once one has returned the topology. */
+    private int pendingLoads;
 
     ClusterPool(PredixyConfig config, NodePorts ports, PredixyStats stats) {
         super(config, ports, stats);
@@ -53,6 +56,36 @@ final class ClusterPool extends ServerPool {
     }
 
     @Override
+    void load() {
+        queryAll(server -> {});
+    }
+
+    private void queryAll(Consumer<PoolServer> onRefused) {
+        pendingLoads = servers().size();
+        for (PoolServer server : servers()) {
+            query(
+                    server,
+                    reply -> {
+                        pendingLoads--;
+                        updateTopology(server, reply);
+                    },
+                    reason -> {
+                        pendingLoads--;
+                        if (reason == DisconnectReason.REFUSED) {
+                            onRefused.accept(server);
+                        }
+                    },
+                    "cluster",
+                    "nodes");
+        }
+    }
+
+    @Override
+    boolean isLoadingTopology() {
+        return pendingLoads > 0;
+    }
+
+    @Override
     void refresh() {
         PoolServer source = randomServer(servers());
         if (source != null) {
@@ -69,18 +102,7 @@ final class ClusterPool extends ServerPool {
         Arrays.fill(owners, null);
         topologyUnknown = true;
         super.reset();
-        for (PoolServer server : servers()) {
-            query(
-                    server,
-                    reply -> updateTopology(server, reply),
-                    reason -> {
-                        if (reason == DisconnectReason.REFUSED) {
-                            remove(server);
-                        }
-                    },
-                    "cluster",
-                    "nodes");
-        }
+        queryAll(this::remove);
     }
 
     /** A line of {@code CLUSTER NODES} that has a usable address. */
@@ -118,6 +140,7 @@ final class ClusterPool extends ServerPool {
             return; // not in cluster mode yet, or still loading
         }
         topologyUnknown = false;
+        pendingLoads = 0;
         List<PoolServer> replicas = new ArrayList<>();
         for (String line : text.text().split("\n")) {
             Node node = Node.parse(line, source);

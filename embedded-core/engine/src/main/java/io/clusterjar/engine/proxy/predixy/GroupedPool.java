@@ -10,6 +10,7 @@ import io.clusterjar.engine.proxy.predixy.ServerPoolConfig.Source;
 import io.clusterjar.engine.slot.Slots;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A pool of master-replica groups without a cluster, taken from a fixed list or discovered through sentinels. */
@@ -105,19 +106,23 @@ final class GroupedPool extends ServerPool {
     }
 
     @Override
+    void load() {
+        topologySources().forEach(sentinel -> queryGroups(() -> sentinel));
+    }
+
+    @Override
     void refresh() {
+        queryGroups(() -> randomServer(sentinels));
+    }
+
+    private void queryGroups(Supplier<@Nullable PoolServer> sentinel) {
         if (config.servers.source != Source.SENTINEL) {
             return;
         }
         for (ServerGroup group : groups) {
-            query(randomServer(sentinels), this::onSentinels, "sentinel", "sentinels", group.name);
-            query(
-                    randomServer(sentinels),
-                    reply -> onMaster(group, reply),
-                    "sentinel",
-                    "get-master-addr-by-name",
-                    group.name);
-            query(randomServer(sentinels), reply -> onReplicas(group, reply), "sentinel", "slaves", group.name);
+            query(sentinel.get(), this::onSentinels, "sentinel", "sentinels", group.name);
+            query(sentinel.get(), reply -> onMaster(group, reply), "sentinel", "get-master-addr-by-name", group.name);
+            query(sentinel.get(), reply -> onReplicas(group, reply), "sentinel", "slaves", group.name);
         }
     }
 

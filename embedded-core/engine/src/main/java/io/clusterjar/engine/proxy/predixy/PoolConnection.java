@@ -7,6 +7,7 @@ import io.clusterjar.engine.proxy.Upstream;
 import io.clusterjar.engine.proxy.UpstreamRequest;
 import io.clusterjar.engine.util.Bytes;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ final class PoolConnection implements Upstream.Owner {
     /** True if the proxy closed the connection, which does not count as a server failure. */
     private boolean closedByProxy;
 
+    private boolean hasOpened;
+
     PoolConnection(ServerPool pool, PoolServer server, int database, boolean isPrivate) {
         this.pool = pool;
         this.server = server;
@@ -38,38 +41,46 @@ final class PoolConnection implements Upstream.Owner {
             link.stream().keepAlive(pool.config.servers.keepAliveSeconds);
         }
         if (!server.password.isEmpty()) {
-            sendHandshake("+OK", "auth", server.password);
+            sendOwn(reply -> {}, "auth", server.password);
         }
         if (pool.isCluster()) {
-            sendHandshake("+OK", "readonly");
+            sendOwn(reply -> {}, "readonly");
         }
         if (database != 0) {
-            sendHandshake("+OK", "select", Integer.toString(database));
+            sendOwn(this::onSelected, "select", Integer.toString(database));
         }
-        sendHandshake("+PONG", "ping");
+        ping();
     }
 
-    private void sendHandshake(String expected, String... args) {
+    /** Marks the server as alive if it replies, even with an error. Clients then get its errors. */
+    void ping() {
+        sendOwn(reply -> server.markAlive(), "ping");
+    }
+
+    /** Prevents requests from running in another database. After {@code NOAUTH}, the server refuses them too. */
+    private void onSelected(String reply) {
+        if (!reply.startsWith("+OK") && !reply.startsWith("-NOAUTH")) {
+            disconnect();
+        }
+    }
+
+    /** Sends a command of the proxy itself. */
+    private void sendOwn(Consumer<String> onReply, String... args) {
         byte[] request =
                 RespWriter.request(Arrays.stream(args).map(Bytes::latin1).toArray(byte[][]::new));
-        link.send(new Handshake(expected), request, 0, request.length);
+        link.send(new OwnRequest(onReply), request, 0, request.length);
     }
 
-    /** A handshake command. An unexpected reply closes the connection. */
-    private final class Handshake extends UpstreamRequest {
-        private final String expected;
+    private static final class OwnRequest extends UpstreamRequest {
+        private final Consumer<String> callback;
 
-        Handshake(String expected) {
-            this.expected = expected;
+        OwnRequest(Consumer<String> callback) {
+            this.callback = callback;
         }
 
         @Override
         public void onReply(byte[] buffer, int offset, int length) {
-            if (!Bytes.startsWith(buffer, offset, length, expected)) {
-                disconnect();
-            } else if (expected.equals("+PONG")) {
-                server.markHealthy();
-            }
+            callback.accept(Bytes.text(buffer, offset, length));
         }
 
         @Override
@@ -85,6 +96,10 @@ final class PoolConnection implements Upstream.Owner {
 
     void assign(@Nullable PredixyClient to) {
         client = to;
+    }
+
+    boolean isIdle() {
+        return link.pendingCount() == 0;
     }
 
     boolean isClosed() {
@@ -108,7 +123,14 @@ final class PoolConnection implements Upstream.Owner {
     }
 
     @Override
-    public void onOpen(Upstream opened) {}
+    public void onOpen(Upstream opened) {
+        hasOpened = true;
+    }
+
+    @Override
+    public boolean timesOutWhileConnecting() {
+        return false;
+    }
 
     @Override
     public void onBytes(Upstream from, int count) {
@@ -137,12 +159,10 @@ final class PoolConnection implements Upstream.Owner {
 
     @Override
     public void onDisconnect(Upstream closed, DisconnectReason reason) {
-        server.onConnectionClosed(
-                this,
-                !closedByProxy && reason != DisconnectReason.TIMED_OUT && reason != DisconnectReason.PROTOCOL_ERROR);
+        boolean isReplyTimeout = hasOpened && reason == DisconnectReason.TIMED_OUT;
+        server.onConnectionClosed(this, !closedByProxy && !isReplyTimeout && reason != DisconnectReason.PROTOCOL_ERROR);
         PredixyClient owner = client;
-        // A client in a blocking command gets an error and stays connected.
-        if (owner != null && (owner.session.isInTransaction() || owner.session.isSubscribed())) {
+        if (owner != null) {
             owner.closeAfterReplies();
         }
     }

@@ -45,7 +45,9 @@ final class PoolServer {
     String masterId = "";
     boolean online = true;
     private boolean failing;
+    /** The failed connections since the start or the last reset. A recovery does not clear the count. */
     private int failures;
+
     private Timers.@Nullable Timer probe;
     private boolean closed;
 
@@ -138,7 +140,9 @@ final class PoolServer {
                 if (failing) {
                     PoolConnection connection = shared[0];
                     if (connection == null || connection.isClosed()) {
-                        shared[0] = connect(0, false); // a successful handshake clears the failure
+                        shared[0] = connect(0, false); // a new connection sends a PING
+                    } else if (connection.isIdle()) {
+                        connection.ping();
                     }
                     scheduleProbe();
                 }
@@ -151,7 +155,8 @@ final class PoolServer {
      * would count as a failure, or a connection would wait for TCP to retransmit black-holed data.
      */
     void reset() {
-        markHealthy();
+        failing = false;
+        failures = 0;
         List<PoolConnection> previous = new ArrayList<>(idle);
         for (PoolConnection connection : shared) {
             if (connection != null) {
@@ -161,9 +166,8 @@ final class PoolServer {
         previous.forEach(PoolConnection::abort);
     }
 
-    void markHealthy() {
+    void markAlive() {
         failing = false;
-        failures = 0;
     }
 
     void resetStats() {

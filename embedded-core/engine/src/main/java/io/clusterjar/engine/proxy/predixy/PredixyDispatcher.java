@@ -1,5 +1,6 @@
 package io.clusterjar.engine.proxy.predixy;
 
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.proxy.DisconnectReason;
@@ -58,10 +59,12 @@ final class PredixyDispatcher {
         Permissions permissions = client.permissions;
         if (request.command.kind() == Kind.AUTH) {
             replyLocally(request, authenticate(request));
-        } else if (permissions == null) {
-            replyLocally(request, "-NOAUTH Authentication required.");
-        } else if (!permissions.allows(request.command, request.bytes, request.keyOffset, request.keyLength)) {
+        } else if (permissions == null
+                || !permissions.allows(request.command, request.bytes, request.keyOffset, request.keyLength)) {
             replyLocally(request, "-ERR auth permission deny");
+            if (request.command.kind() == Kind.EXEC && client.session.isInTransaction()) {
+                client.closeAfterReplies();
+            }
         } else if (client.session.isInTransaction()) {
             if (request.command.kind() == Kind.SELECT || request.command.kind() == Kind.SUBSCRIBE) {
                 replyLocally(request, "-ERR forbid command \"" + request.command.name() + "\" in transaction");
@@ -91,6 +94,7 @@ final class PredixyDispatcher {
                 replyLocally(request, "-ERR no server avaliable");
                 return;
             }
+            request.precedesTopology = pool.isLoadingTopology();
             connection = connectionTo(server, request);
         }
         send(request, connection);
@@ -153,33 +157,35 @@ final class PredixyDispatcher {
     }
 
     /**
-     * Follows {@code MOVED} and {@code ASK}. Returns false if the client must get the error, as after too many
-     * redirects.
+     * Follows {@code MOVED} and {@code ASK}. Returns false if the client must get the error: after too many
+     * redirects, for a server that no refresh has found, and for the {@code MOVED} of a blocking command.
      */
     private boolean followRedirect(ProxyRequest request, byte[] buffer, int offset, int length) {
         boolean moved = Bytes.startsWith(buffer, offset, length, "-MOVED ");
         if (!moved && !Bytes.startsWith(buffer, offset, length, "-ASK ") || ++request.redirects > MAX_REDIRECTS) {
             return false;
         }
+        if (moved && request.command.kind() == Kind.BLOCK && !request.precedesTopology) {
+            return false;
+        }
         String[] tokens = Bytes.text(buffer, offset, length - 2).split(" ");
-        PoolServer server = tokens.length < 3 ? null : serverAt(tokens[2]);
+        PoolServer server = tokens.length < 3 ? null : serverAt(tokens[2], request);
         PoolConnection connection = server == null ? null : connectionTo(server, request);
         if (connection == null) {
             return false;
         }
-        if (moved) {
-            pool.refreshSoon();
-        } else {
+        if (!moved) {
             connection.send(new AskingRequest(), ASKING);
         }
         send(request, connection);
         return true;
     }
 
-    /** Returns null for an invalid address. A script can return an error that only resembles a redirect. */
-    private @Nullable PoolServer serverAt(String address) {
+    /** Returns null for an unknown or invalid address. A script can return an error that only resembles a redirect. */
+    private @Nullable PoolServer serverAt(String text, ProxyRequest request) {
         try {
-            return pool.findOrAdd(PredixyConfig.address(null, address), false, "");
+            Address address = PredixyConfig.address(null, text);
+            return request.precedesTopology ? pool.findOrAdd(address, false, "") : pool.find(address);
         } catch (IllegalArgumentException e) {
             return null;
         }

@@ -35,15 +35,13 @@ final class ReplyMerger {
         };
     }
 
-    /** Concatenates one-element arrays. The error of a failed server takes the place of its value. */
+    /** Concatenates one-element arrays. A key that fails for any reason is nil. */
     private byte[] array() {
         RespWriter out = new RespWriter();
         out.array(replies.length);
         for (byte[] reply : replies) {
             if (reply[0] == '*') {
                 out.raw(reply, 4, reply.length - 4);
-            } else if (reply[0] == '-') {
-                out.raw(reply, 0, reply.length);
             } else {
                 out.raw(NULL_BULK, 0, NULL_BULK.length);
             }
@@ -64,7 +62,13 @@ final class ReplyMerger {
         return out.toBytes();
     }
 
+    /** Returns the first error, or else the first other reply that is no success, or else the first reply. */
     private byte[] firstFailure(String successPrefix) {
+        for (byte[] reply : replies) {
+            if (reply[0] == '-') {
+                return reply;
+            }
+        }
         for (byte[] reply : replies) {
             if (!Bytes.startsWith(reply, 0, reply.length, successPrefix)) {
                 return reply;

@@ -50,39 +50,42 @@ abstract class ServerPool {
     /** Returns the server for a key, or null. */
     abstract @Nullable PoolServer serverFor(PredixyCommand command, byte[] buffer, int keyOffset, int keyLength);
 
+    /** Queries every source of the topology, so that the first requests do not depend on a random choice. */
+    abstract void load();
+
+    /** Queries a random source of the topology. */
     abstract void refresh();
 
-    /** Refreshes now and then periodically. */
-    final void start() {
-        refresh();
-        refreshAfter(config.servers.refreshIntervalUs);
+    /** Returns true while a cluster pool waits for its slot map after a start or a reset. */
+    boolean isLoadingTopology() {
+        return false;
     }
 
-    private void refreshAfter(long delayUs) {
+    /** Loads the topology, and then refreshes it periodically. */
+    final void start() {
+        load();
+        refreshAfter(periodMs());
+    }
+
+    private long periodMs() {
+        return Math.max(1, config.servers.refreshIntervalUs / 1000);
+    }
+
+    private void refreshAfter(long delayMs) {
         if (config.servers.source != ServerPoolConfig.Source.FIXED && !closed) {
-            nextRefresh = ports.timers().heartbeat().after(Math.max(1, delayUs / 1000), this::start);
+            Timers.cancel(nextRefresh);
+            nextRefresh = ports.timers().heartbeat().after(delayMs, () -> {
+                refresh();
+                refreshAfter(periodMs());
+            });
         }
     }
 
     /** Clears all failures and refreshes the topology. */
     void reset() {
         servers().forEach(PoolServer::reset);
-        refreshSoon();
+        refreshAfter(0);
     }
-
-    /** Schedules an immediate refresh. Calls within one iteration are coalesced. */
-    final void refreshSoon() {
-        if (nextRefresh != null && !refreshScheduled) {
-            refreshScheduled = true;
-            nextRefresh.cancel();
-            nextRefresh = ports.timers().heartbeat().after(0, () -> {
-                refreshScheduled = false;
-                start();
-            });
-        }
-    }
-
-    private boolean refreshScheduled;
 
     final void close() {
         closed = true;

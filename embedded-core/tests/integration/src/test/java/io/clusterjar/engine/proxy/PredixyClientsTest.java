@@ -133,7 +133,7 @@ class PredixyClientsTest {
     }
 
     @Test
-    void shouldKeepABlockedClientWhenItsServerIsLost() throws IOException {
+    void shouldDisconnectABlockedClientWhenItsServerIsLost() throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             ProxyNode proxy = redis.proxy(Predixy.defaults());
             try (RespClient client = connect(proxy)) {
@@ -144,7 +144,7 @@ class PredixyClientsTest {
                 redis.node(0).crash();
 
                 assertThat(read(client)).isEqualTo(LOST);
-                assertThat(client.call("PING")).isEqualTo("+PONG\r\n");
+                assertThatThrownBy(client::read).hasRootCauseInstanceOf(EOFException.class);
             }
         }
     }
