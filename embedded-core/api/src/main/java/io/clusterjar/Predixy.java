@@ -15,8 +15,8 @@ import java.util.function.Function;
 
 /**
  * The configuration of an emulated predixy 1.0.5, which gives clients one address for a cluster, a Sentinel deployment
- * or fixed groups. Its replies to commands were compared with the real program on healthy cluster and Sentinel pools.
- * The rest is experimental and was not compared, including failover, replica reads, fixed groups and {@code Authority}.
+ * or fixed groups. It fails as the real program does: for example, a split {@code MGET} returns nil for a key whose
+ * server fails, and {@code ServerTimeout} does not apply while the proxy connects.
  *
  * <pre>{@code
  * try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {
@@ -32,20 +32,32 @@ import java.util.function.Function;
  *
  * <h2>Comparison with predixy</h2>
  *
- * The emulation was compared with recordings of predixy 1.0.5, which cover about 220 commands in front of a cluster or
- * one Sentinel group, without faults or passwords. The replies match in 2,273 of 2,280 sequences, of which nine show
- * only that a command blocks. The others differ on purpose:
+ * Recordings of predixy 1.0.5 cover about 220 commands in front of a healthy cluster or one Sentinel group. The replies
+ * match in 2,273 of 2,280 sequences, of which nine show only that a command blocks. Further tests expect what predixy
+ * did in front of Redis 7.2 during crashes, pauses, isolations, power losses, planned failovers and slot migrations,
+ * and with replica reads, passwords and {@code Authority}. The placement of keys in several groups, {@code SCAN} and
+ * the delivery of messages were compared without faults.
+ *
+ * <p>The emulation differs in these cases:
  *
  * <ul>
  *   <li>{@code GEOPOS} returns nil for a missing member. predixy cannot parse that reply, and returns
  *       {@code ERR server connection close}.
  *   <li>The proxy itself replies {@code ERR unknown command} to an unknown command in a transaction; after
  *       {@code MULTI}, {@code EXEC} then fails. predixy forwards the command, and returns the server's reply.
+ *   <li>{@code UNSUBSCRIBE} and {@code PUNSUBSCRIBE} without arguments confirm every subscription. predixy confirms
+ *       only the first, and can close the connection.
+ *   <li>Overlapping key prefixes all apply. With {@code KeyPrefix user: user:admin:}, predixy denies {@code user:bob},
+ *       which sorts after the longer prefix.
+ *   <li>A connection attempt ends after 127 seconds, and its retries are up to 64 seconds apart. Both depend on the
+ *       kernel; predixy's attempt ended after about 135 seconds.
+ *   <li>The proxy starts by querying all servers or sentinels of its file. After a start or a reset, a request that
+ *       precedes the first reply follows every redirect, so a test of a cluster need not wait for the topology.
  * </ul>
  *
- * <p>The rest was not compared. This includes failover, timeouts, slot migration, replica reads, fixed pools, several
- * Sentinel groups, {@code SCAN} iteration, message delivery, {@code Authority}, data centres, latency monitors and
- * {@code INFO}. predixy 7.0 was not compared either.
+ * <p>These were not compared: fixed groups under faults, {@code ASK} for a blocking command (which is followed), the
+ * recovery of a server that counts as failed and refuses {@code PING} (any reply counts), data centres, latency
+ * monitors, {@code INFO}, {@code KeepAlive}, {@code Distribution random}, several worker threads, and predixy 7.0.
  *
  * @since 0.1.0
  */
