@@ -6,8 +6,6 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
 import io.clusterjar.frameworks.recovery.Reflected;
 import io.clusterjar.spring.FailoverAdvice.Finding;
-import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.RedisException;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions.RefreshTrigger;
@@ -16,19 +14,16 @@ import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the settings that a Lettuce connection factory lacks to leave the replaced master of a cluster. */
 final class ClusterAdvice {
     /** With a longer period, the refresh can come too late for the 60s of a wait. */
     private static final Duration MAX_REFRESH_PERIOD = Duration.ofSeconds(30);
-
-    private static final int MAX_CAUSES = 32;
 
     private final LettuceFactory factory;
     private final EmbeddedCluster cluster;
@@ -37,27 +32,28 @@ final class ClusterAdvice {
     /** True if the test has failed because a command of Lettuce got no reply. */
     private final boolean isUnanswered;
 
-    private ClusterAdvice(LettuceFactory factory, EmbeddedCluster cluster, Throwable failure) {
+    private ClusterAdvice(LettuceFactory factory, EmbeddedCluster cluster, boolean isUnanswered) {
         this.factory = factory;
         this.cluster = cluster;
         connections = new LettuceRecovery(factory.client(), cluster);
-        isUnanswered = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .anyMatch(it -> it instanceof RedisException && !(it instanceof RedisCommandExecutionException));
+        this.isUnanswered = isUnanswered;
     }
 
     /** Returns a finding if a replaced master blocks the commands of the factory. */
-    static Optional<Finding> inspect(LettuceFactory factory, EmbeddedCluster cluster, Throwable failure) {
+    static Optional<Finding> inspect(LettuceFactory factory, EmbeddedCluster cluster, boolean isUnanswered) {
         // The getter would load the topology of a factory that has never connected.
         if (!(factory.client() instanceof RedisClusterClient client)
                 || !(new Reflected(client).field("partitions").value() instanceof Partitions topology)) {
             return Optional.empty();
         }
-        ClusterAdvice advice = new ClusterAdvice(factory, cluster, failure);
+        ClusterAdvice advice = new ClusterAdvice(factory, cluster, isUnanswered);
         return cluster.nodes().stream()
                 .filter(node -> cluster.queryAtomically(() -> advice.isReplaced(node)))
-                .flatMap(old -> advice.inspect(old, topology.getPartitionByNodeId(old.id())).stream())
-                .findFirst();
+                .flatMap(old -> Stream.ofNullable(topology.getPartitionByNodeId(old.id())))
+                .filter(known -> known.getRole().isUpstream() && advice.blocksCommands(known))
+                .max(Comparator.comparing(ClusterAdvice::isRouted)) // After two failovers, that is the second.
+                .map(advice::findingFor)
+                .filter(finding -> isUnanswered || !finding.remedies().isEmpty());
     }
 
     /** Returns true if a promoted node has taken over this node's slots, or has become its master. */
@@ -71,30 +67,49 @@ final class ClusterAdvice {
                         : old.master().equals(Optional.of(master)));
     }
 
-    /** @param known the old master in the client's topology */
-    private Optional<Finding> inspect(ClusterNode old, @Nullable RedisClusterNode known) {
-        if (known == null || !known.getRole().isUpstream()) {
-            return Optional.empty();
-        }
-        int port = known.getUri().getPort();
-        boolean isRouted = !known.getSlots().isEmpty();
-        boolean hasConnection = connections.isConnectedTo(port) || connections.isReconnectingTo(port);
+    /** Returns true if the client's topology still gives slots to this node. */
+    private static boolean isRouted(RedisClusterNode known) {
+        return !known.getSlots().isEmpty();
+    }
+
+    private boolean blocksCommands(RedisClusterNode old) {
+        int port = old.getUri().getPort();
+        boolean isUsed = connections.hasRoutedTo(port);
         // After a refresh, Lettuce does not resend the commands that it has already given to the old master.
-        boolean isAffected = isRouted
-                ? isUnanswered || (hasConnection && !isReachable(old, port))
-                : (isUnanswered && hasConnection) || connections.hasQueuedCommandFor(port);
-        if (!isAffected) {
-            return Optional.empty();
-        }
+        return isRouted(old)
+                ? isUnanswered || (isUsed && !isReachable(cluster.node(old.getNodeId()), port))
+                : (isUnanswered && isUsed) || connections.hasQueuedCommandFor(port);
+    }
+
+    private Finding findingFor(RedisClusterNode known) {
+        ClusterNode old = cluster.node(known.getNodeId());
         List<String> remedies = new ArrayList<>();
         FailoverAdvice.timeoutRemedy(factory).ifPresent(remedies::add);
-        if (isRouted && !willRefresh(old, port)) {
-            remedies.add("Set " + ConnectionProperties.PREFIX + "lettuce.cluster.refresh.period=5s"
-                    + " (in code: enablePeriodicRefresh in the ClusterClientOptions)");
+        if (isRouted(known) && !willRefresh(old, known.getUri().getPort())) {
+            // Own options replace the property, and with Lettuce 6 also the timeout of reactive commands.
+            remedies.add("Set " + ConnectionProperties.PREFIX + "lettuce.cluster.refresh.period=5s");
+            remedies.add(
+                    "If your code sets ClusterClientOptions, give them enablePeriodicRefresh and TimeoutOptions.enabled() instead");
         }
-        return remedies.isEmpty() && !isUnanswered
-                ? Optional.empty()
-                : Optional.of(new Finding(factory.bean(), old, remedies));
+        List<String> hints = isUnanswered && !hasNodeFilter()
+                ? List.of(
+                        "A command for all masters, such as KEYS, also needs the nodeFilter in the manual's \"Client configuration\"")
+                : List.of();
+        return new Finding(factory.bean(), old, remedies, hints);
+    }
+
+    private ClusterClientOptions options() {
+        return factory.client().getOptions() instanceof ClusterClientOptions options
+                ? options
+                : ClusterClientOptions.create();
+    }
+
+    /** Lettuce has no filter before version 6.1.6. */
+    private boolean hasNodeFilter() {
+        Reflected options = new Reflected(options());
+        return options.hasField("nodeFilter")
+                && !options.field("nodeFilter")
+                        .equals(new Reflected(ClusterClientOptions.create()).field("nodeFilter"));
     }
 
     private boolean isReachable(ClusterNode node, int port) {
@@ -108,9 +123,7 @@ final class ClusterAdvice {
 
     /** Only refused reconnects fire an adaptive trigger. A silent master, or one without a connection, fires none. */
     private boolean willRefresh(ClusterNode old, int port) {
-        ClusterTopologyRefreshOptions refresh = factory.client().getOptions() instanceof ClusterClientOptions options
-                ? options.getTopologyRefreshOptions()
-                : ClusterTopologyRefreshOptions.create();
+        ClusterTopologyRefreshOptions refresh = options().getTopologyRefreshOptions();
         boolean isPeriodic =
                 refresh.isPeriodicRefreshEnabled() && refresh.getRefreshPeriod().compareTo(MAX_REFRESH_PERIOD) <= 0;
         return isPeriodic

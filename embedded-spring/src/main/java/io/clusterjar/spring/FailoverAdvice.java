@@ -5,10 +5,14 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.engine.port.time.Durations;
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -20,24 +24,28 @@ final class FailoverAdvice {
     /** With a longer timeout, a few blocked attempts can use up the 60s of a wait. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final int MAX_CAUSES = 32;
+
     /**
      * A connection factory that a failover affects.
      *
      * @param remedies a line for each setting that it lacks
+     * @param hints a line for each setting that only some applications need
      */
-    record Finding(String bean, ClusterNode oldMaster, List<String> remedies) {}
+    record Finding(String bean, ClusterNode oldMaster, List<String> remedies, List<String> hints) {}
 
     private FailoverAdvice() {}
 
     /** Returns the lines of the advice, or none if no factory needs it. */
     static List<String> of(RedisDeployment deployment, ApplicationContext context, Throwable failure) {
         try {
+            boolean isUnanswered = isUnanswered(failure);
             List<Finding> findings = new ArrayList<>();
             for (LettuceFactory factory : LettuceFactory.allIn(context)) {
                 if (deployment instanceof EmbeddedCluster cluster) {
-                    ClusterAdvice.inspect(factory, cluster, failure).ifPresent(findings::add);
+                    ClusterAdvice.inspect(factory, cluster, isUnanswered).ifPresent(findings::add);
                 } else if (deployment instanceof EmbeddedSentinel sentinel) {
-                    SentinelAdvice.inspect(factory, sentinel).ifPresent(findings::add);
+                    SentinelAdvice.inspect(factory, sentinel, isUnanswered).ifPresent(findings::add);
                 }
             }
             if (findings.stream().anyMatch(it -> !it.remedies.isEmpty())) {
@@ -49,23 +57,32 @@ final class FailoverAdvice {
         }
     }
 
+    /** Returns true if the test has failed because a command of Lettuce got no reply. */
+    private static boolean isUnanswered(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(it -> it instanceof RedisException && !(it instanceof RedisCommandExecutionException));
+    }
+
     /** Returns the remedy if the command timeout is too long. */
     static Optional<String> timeoutRemedy(LettuceFactory factory) {
         Duration timeout = factory.settings().getCommandTimeout();
         boolean isUnlimited = timeout.isZero() || timeout.isNegative();
         return isUnlimited || timeout.compareTo(MAX_TIMEOUT) > 0
-                ? Optional.of("Set " + ConnectionProperties.PREFIX + "timeout=2s (in code: commandTimeout); it is now "
+                ? Optional.of("Set " + ConnectionProperties.PREFIX
+                        + "timeout=2s, or commandTimeout if your code configures the factory; it is now "
                         + Durations.format(timeout))
                 : Optional.empty();
     }
 
     private static List<String> linesOf(List<Finding> findings) {
         List<String> lines = new ArrayList<>();
-        findings.forEach(it -> lines.add("a failover occurred, but the bean '" + it.bean + "' stayed on "
+        findings.forEach(it -> lines.add("a failover occurred, but the bean '" + it.bean + "' still used "
                 + it.oldMaster.name() + ", the old master:"));
         findings.stream().flatMap(it -> it.remedies.stream()).distinct().forEach(it -> lines.add("  " + it));
         lines.add(
-                "  Lettuce takes several seconds to switch, so retry the next command with await().untilAsserted(..)");
+                "  Lettuce takes seconds to switch, so retry the next command with the deployment's await().untilAsserted(..)");
+        findings.stream().flatMap(it -> it.hints.stream()).distinct().forEach(it -> lines.add("  " + it));
         return lines;
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.springframework.data.redis.connection.NamedNode;
 import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettucePoolingClientConfiguration;
@@ -16,21 +17,37 @@ import org.springframework.data.redis.connection.lettuce.LettucePoolingClientCon
 final class SentinelAdvice {
     private SentinelAdvice() {}
 
-    /** Returns a finding if the factory is still connected to a replaced master. */
-    static Optional<Finding> inspect(LettuceFactory factory, EmbeddedSentinel deployment) {
+    /**
+     * Returns a finding if the factory still uses a replaced master.
+     *
+     * @param isUnanswered true if the test has failed because a command of Lettuce got no reply
+     */
+    static Optional<Finding> inspect(LettuceFactory factory, EmbeddedSentinel deployment, boolean isUnanswered) {
         NamedNode group = factory.servers() instanceof RedisSentinelConfiguration servers ? servers.getMaster() : null;
         String name = group == null ? null : group.getName();
-        // With any ReadFrom, Spring opens a master/replica connection, which subscribes to the sentinels.
-        if (name == null || factory.settings().getReadFrom().isPresent()) {
+        Optional<ClusterNode> master =
+                name == null ? Optional.empty() : deployment.queryAtomically(() -> promotedMaster(deployment, name));
+        if (master.isEmpty()) {
             return Optional.empty();
         }
         LettuceRecovery connections = new LettuceRecovery(factory.client(), deployment);
-        return deployment
-                .queryAtomically(() -> promotedMaster(deployment, name))
-                .flatMap(master -> deployment.nodes().stream()
-                        .filter(node -> !node.equals(master) && isConnected(connections, node))
-                        .findFirst())
-                .map(old -> new Finding(factory.bean(), old, remedies(factory)));
+        // With any ReadFrom, Spring opens a master/replica connection, which subscribes to the sentinels.
+        boolean followsEvents = factory.settings().getReadFrom().isPresent();
+        for (ClusterNode node : deployment.nodes()) {
+            if (node.equals(master.get())) {
+                continue;
+            }
+            boolean isConnected = portsOf(node).anyMatch(connections::isConnectedTo);
+            if (isConnected && !followsEvents) {
+                return Optional.of(new Finding(factory.bean(), node, remedies(factory), hints(factory)));
+            }
+            if (isUnanswered
+                    && node.isMaster()
+                    && (isConnected || portsOf(node).anyMatch(connections::isReconnectingTo))) {
+                return Optional.of(new Finding(factory.bean(), node, List.of(), List.of()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the master with this name, if it results from a failover. Only that raises the epoch from 0. */
@@ -41,9 +58,10 @@ final class SentinelAdvice {
                 .flatMap(sentinel -> sentinel.masterNamed(name));
     }
 
-    private static boolean isConnected(LettuceRecovery connections, ClusterNode node) {
-        return connections.isConnectedTo(node.port())
-                || node.deployment().clientViews().stream().anyMatch(it -> connections.isConnectedTo(it.portOf(node)));
+    private static IntStream portsOf(ClusterNode node) {
+        return IntStream.concat(
+                IntStream.of(node.port()),
+                node.deployment().clientViews().stream().mapToInt(it -> it.portOf(node)));
     }
 
     private static List<String> remedies(LettuceFactory factory) {
@@ -57,10 +75,13 @@ final class SentinelAdvice {
         lines.add(
                 "If you create the factory, call readFrom(ReadFrom.UPSTREAM) on LettuceClientConfiguration.builder()");
         FailoverAdvice.timeoutRemedy(factory).ifPresent(lines::add);
-        if (factory.settings() instanceof LettucePoolingClientConfiguration) {
-            lines.add("If the application uses transactions, also set " + ConnectionProperties.PREFIX
-                    + "lettuce.pool.enabled=false: failed ones can exhaust the pool");
-        }
         return lines;
+    }
+
+    private static List<String> hints(LettuceFactory factory) {
+        return factory.settings() instanceof LettucePoolingClientConfiguration
+                ? List.of("If the application uses transactions, also set " + ConnectionProperties.PREFIX
+                        + "lettuce.pool.enabled=false: failed ones can exhaust the pool")
+                : List.of();
     }
 }

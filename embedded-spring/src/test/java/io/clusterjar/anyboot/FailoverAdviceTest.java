@@ -13,6 +13,7 @@ import io.clusterjar.anyboot.Application.Client;
 import io.clusterjar.anyboot.ReportedApplication.Cluster;
 import io.clusterjar.anyboot.ReportedApplication.Sentinel;
 import io.clusterjar.spring.ClientDefaults;
+import io.clusterjar.spring.EmbeddedRedisCluster;
 import io.clusterjar.spring.EmbeddedRedisSentinel;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -51,6 +52,12 @@ class FailoverAdviceTest {
 
     @EmbeddedRedisSentinel(masters = {"mymaster", "orders"})
     static class TwoMasters {}
+
+    @EmbeddedRedisCluster(replicas = 1, clientDefaults = ClientDefaults.FAST_FAILOVER)
+    static class FastCluster {}
+
+    @EmbeddedRedisCluster(replicas = 2)
+    static class TwoReplicas {}
 
     private ReportedApplication application;
 
@@ -116,7 +123,7 @@ class FailoverAdviceTest {
                 builder -> builder.clientOptions(ClusterClientOptions.create())));
         application.failOver(ClusterNode::pause);
 
-        assertThat(application.advice()).contains("enablePeriodicRefresh");
+        assertThat(application.advice()).contains("enablePeriodicRefresh", "TimeoutOptions.enabled()");
     }
 
     /** Lettuce does not resend a command that it has queued for the old master. */
@@ -144,6 +151,69 @@ class FailoverAdviceTest {
         refreshTopology();
 
         assertThat(application.advice()).contains(TIMEOUT);
+    }
+
+    @Test
+    void shouldNameTheNodeFilterWhenACommandForAllMastersTimesOut() {
+        start(lettuce(Cluster.class).redis("timeout", "1s"));
+        application.failOver(ClusterNode::crash);
+        refreshTopology();
+
+        Throwable failure = catchThrowable(
+                () -> context().getBean(StringRedisTemplate.class).keys("*"));
+
+        assertThat(application.adviceFor(failure)).contains("nodeFilter");
+    }
+
+    @Test
+    void shouldNotNameTheNodeFilterWhenThereIsOne() {
+        start(lettuce(FastCluster.class).redis("lettuce.cluster.refresh.period", "30s"));
+        application.failOver(ClusterNode::pause);
+
+        assertThat(application.adviceFor(timeout())).contains("untilAsserted").doesNotContain("nodeFilter");
+    }
+
+    @Test
+    void shouldNameTheMasterThatTheClientUsesAfterTwoFailovers() {
+        start(lettuce(TwoReplicas.class));
+        application.failOver(ClusterNode::crash);
+        refreshTopology();
+        application.writeWithRetry();
+        application.deployment().await().fastForward().replicated();
+
+        ClusterNode second = application.failOver(ClusterNode::pause);
+
+        assertThat(application.adviceFor(timeout())).contains(second.name(), PERIOD);
+    }
+
+    /** Lettuce sends commands without a key to an arbitrary node, to which it is always connected. */
+    @Test
+    void shouldGiveNoAdviceWhenTheApplicationHasNoKeyOnTheOldMaster() {
+        application = new ReportedApplication(lettuce(Cluster.class).run());
+        var await = application.deployment().await().fastForward();
+        ClusterNode node =
+                application.deployment().node(clusterClient().connect().sync().clusterMyId());
+        if (!node.isMaster()) {
+            node.execute("CLUSTER", "FAILOVER");
+            await.until("it is promoted", node::isMaster);
+            await.converged();
+            clusterClient().refreshPartitions();
+        }
+        ClusterNode replica = application.deployment().replicasOf(node).get(0);
+
+        node.pause();
+        await.until("its replica is promoted", replica::isMaster);
+
+        assertThat(application.advice()).isEmpty();
+    }
+
+    @Test
+    void shouldNameOnlyTheRetryWhenTheFactoryFollowsTheSentinels() {
+        start(ReportedApplication.readingFromUpstream(lettuce(Sentinel.class)));
+        application.failOver(ClusterNode::pause);
+
+        assertThat(application.advice()).isEmpty();
+        assertThat(application.adviceFor(timeout())).contains("untilAsserted").doesNotContain(READ_FROM);
     }
 
     /** The old master redirects the client. */
@@ -366,9 +436,13 @@ class FailoverAdviceTest {
         return (EmbeddedSentinel) application.deployment();
     }
 
-    private void refreshTopology() {
-        var client = (RedisClusterClient)
+    private RedisClusterClient clusterClient() {
+        return (RedisClusterClient)
                 context().getBean(LettuceConnectionFactory.class).getNativeClient();
+    }
+
+    private void refreshTopology() {
+        RedisClusterClient client = clusterClient();
         application.deployment().await().untilAsserted(() -> {
             client.refreshPartitions();
             assertThat(client.getPartitions()

@@ -70,6 +70,11 @@ final class LettuceConnection {
                 && remote.getPort() == port;
     }
 
+    /** Returns true for the connection that a cluster client opens to an arbitrary node, for commands without a key. */
+    boolean isDefaultOfCluster() {
+        return connection.isA("StatefulRedisClusterConnectionImpl");
+    }
+
     boolean isReconnectingTo(int port) {
         return !isActive(endpoint.field("channel"))
                 && !watchdog().isNull()

@@ -83,6 +83,12 @@ public final class LettuceRecovery implements RecoverableClient {
         return connections(Set.of()).stream().anyMatch(it -> it.isReconnectingTo(port));
     }
 
+    /** Returns true if a cluster client has routed a command to this port, and still holds that connection. */
+    public boolean hasRoutedTo(int port) {
+        return connections(Set.of()).stream()
+                .anyMatch(it -> !it.isDefaultOfCluster() && (it.isConnectedTo(port) || it.isReconnectingTo(port)));
+    }
+
     /** Returns true if a command waits for a reconnect to this port. */
     public boolean hasQueuedCommandFor(int port) {
         return connections(Set.of()).stream().anyMatch(it -> it.isReconnectingTo(port) && it.hasQueuedCommand());
