@@ -51,11 +51,12 @@ import java.util.function.Function;
  *       which sorts after the longer prefix.
  *   <li>A connection attempt ends after 127 seconds, and its retries are up to 64 seconds apart. Both depend on the
  *       kernel; predixy's attempt ended after about 135 seconds.
- *   <li>The proxy starts by querying all servers or sentinels of its file. After a start or a reset, a request that
- *       precedes the first reply follows every redirect, so a test of a cluster need not wait for the topology.
+ *   <li>The proxy starts by querying all servers or sentinels of its file, and defers requests for up to a second until
+ *       it has the topology. So does a cluster pool after a reset. A test therefore need not wait for the proxy.
  * </ul>
  *
  * <p>These were not compared: fixed groups under faults, {@code ASK} for a blocking command (which is followed), the
+ * execution of a request that has waited for a connect (it executes, although the client gets an error), the
  * recovery of a server that counts as failed and refuses {@code PING} (any reply counts), data centres, latency
  * monitors, {@code INFO}, {@code KeepAlive}, {@code Distribution random}, several worker threads, and predixy 7.0.
  *

@@ -51,6 +51,8 @@ public final class Upstream implements StreamHandler {
     private long pendingBytes;
     private boolean open;
     private boolean closed;
+    /** True if the timeout has passed during the connect. The requests are then sent, but get no reply. */
+    private boolean expired;
 
     /**
      * Starts to connect.
@@ -124,14 +126,16 @@ public final class Upstream implements StreamHandler {
     private void checkTimeout() {
         timeoutTimer = null;
         UpstreamRequest first = pendingRequests.peek();
-        if (closed || first == null || !open && !owner.timesOutWhileConnecting()) {
+        if (closed || first == null) {
             return;
         }
         long remainingNs = first.sentNs + timeoutMs * NANOS_PER_MILLI - clock.runningNs();
         if (remainingNs > 0) {
             timeoutTimer = timers.after((remainingNs + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI, this::checkTimeout);
-        } else {
+        } else if (open || owner.timesOutWhileConnecting()) {
             fail(DisconnectReason.TIMED_OUT);
+        } else {
+            expired = true;
         }
     }
 
@@ -183,14 +187,19 @@ public final class Upstream implements StreamHandler {
     @Override
     public void onOpen(Stream opened) {
         open = true;
-        if (timeoutMs > 0 && timeoutTimer == null && !pendingRequests.isEmpty()) {
-            timeoutTimer = timers.after(0, this::checkTimeout); // the timeout has expired during the connect
+        if (expired) {
+            stopTimer();
+            timeoutTimer = timers.after(0, this::checkTimeout);
         }
         owner.onOpen(this);
     }
 
     @Override
     public void onData(Stream from, byte[] bytes, int offset, int length) {
+        if (expired) {
+            fail(DisconnectReason.TIMED_OUT);
+            return;
+        }
         owner.onBytes(this, length);
         try {
             replies.feed(bytes, offset, length);

@@ -20,8 +20,6 @@ final class ClusterPool extends ServerPool {
     private final Map<String, ServerGroup> byMaster = new HashMap<>();
     /** True from a reset until the first {@code CLUSTER NODES} reply. */
     private boolean topologyUnknown;
-    /** The unanswered queries of the last {@link #load}; not positive once one has returned the topology. */
-    private int pendingLoads;
 
     ClusterPool(PredixyConfig config, NodePorts ports, PredixyStats stats) {
         super(config, ports, stats);
@@ -61,28 +59,23 @@ final class ClusterPool extends ServerPool {
     }
 
     private void queryAll(Consumer<PoolServer> onRefused) {
-        pendingLoads = servers().size();
+        loading.begin(servers().size());
         for (PoolServer server : servers()) {
             query(
                     server,
                     reply -> {
-                        pendingLoads--;
                         updateTopology(server, reply);
+                        loading.onSourceDone(reply instanceof RespValue.Bulk);
                     },
                     reason -> {
-                        pendingLoads--;
                         if (reason == DisconnectReason.REFUSED) {
                             onRefused.accept(server);
                         }
+                        loading.onSourceDone(false);
                     },
                     "cluster",
                     "nodes");
         }
-    }
-
-    @Override
-    boolean isLoadingTopology() {
-        return pendingLoads > 0;
     }
 
     @Override
@@ -140,7 +133,6 @@ final class ClusterPool extends ServerPool {
             return; // not in cluster mode yet, or still loading
         }
         topologyUnknown = false;
-        pendingLoads = 0;
         List<PoolServer> replicas = new ArrayList<>();
         for (String line : text.text().split("\n")) {
             Node node = Node.parse(line, source);

@@ -70,7 +70,7 @@ record ConfNode(String location, String key, String rawValue, List<ConfNode> chi
     /** Returns the nested entries, or throws if there are none. */
     List<ConfNode> requireBlock() {
         if (children.isEmpty()) {
-            throw error("requires a block in braces");
+            throw error("requires a block in braces with at least one entry");
         }
         return children;
     }

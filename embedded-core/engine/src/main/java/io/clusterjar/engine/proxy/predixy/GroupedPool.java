@@ -107,7 +107,19 @@ final class GroupedPool extends ServerPool {
 
     @Override
     void load() {
-        topologySources().forEach(sentinel -> queryGroups(() -> sentinel));
+        if (config.servers.source != Source.SENTINEL) {
+            return;
+        }
+        loading.begin(sentinels.size());
+        for (PoolServer sentinel : topologySources()) {
+            queryGroups(() -> sentinel);
+            // Its reply follows those of the other queries.
+            query(
+                    sentinel,
+                    reply -> loading.onSourceDone(groups.stream().allMatch(group -> group.master() != null)),
+                    reason -> loading.onSourceDone(false),
+                    "ping");
+        }
     }
 
     @Override
@@ -116,9 +128,6 @@ final class GroupedPool extends ServerPool {
     }
 
     private void queryGroups(Supplier<@Nullable PoolServer> sentinel) {
-        if (config.servers.source != Source.SENTINEL) {
-            return;
-        }
         for (ServerGroup group : groups) {
             query(sentinel.get(), this::onSentinels, "sentinel", "sentinels", group.name);
             query(sentinel.get(), reply -> onMaster(group, reply), "sentinel", "get-master-addr-by-name", group.name);

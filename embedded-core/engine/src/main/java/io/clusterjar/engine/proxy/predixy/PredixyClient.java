@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A predixy client connection. Parses requests and writes the replies in request order. Requests that arrive during a
- * blocking command or the end of a transaction are deferred.
+ * blocking command, the end of a transaction or a {@link TopologyLoad} are deferred.
  */
 final class PredixyClient implements StreamHandler {
     /** The commands that are accepted in the inline protocol. */
@@ -184,11 +184,15 @@ final class PredixyClient implements StreamHandler {
 
     private void dispatch(ReplySlot slot) {
         slots.add(slot);
-        if (session.isBlocked()) {
+        if (mustDefer()) {
             deferred.add(slot);
         } else {
             dispatchNow(slot);
         }
+    }
+
+    private boolean mustDefer() {
+        return session.isBlocked() || dispatcher.pool.loading.isActive();
     }
 
     private void dispatchNow(ReplySlot slot) {
@@ -199,7 +203,7 @@ final class PredixyClient implements StreamHandler {
     }
 
     void resume() {
-        while (!deferred.isEmpty() && !session.isBlocked() && !closing && !closed) {
+        while (!deferred.isEmpty() && !mustDefer() && !closing && !closed) {
             dispatchNow(deferred.remove());
         }
     }

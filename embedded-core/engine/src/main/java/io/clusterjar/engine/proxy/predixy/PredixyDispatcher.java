@@ -1,6 +1,5 @@
 package io.clusterjar.engine.proxy.predixy;
 
-import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.proxy.DisconnectReason;
@@ -28,6 +27,7 @@ final class PredixyDispatcher {
         this.config = config;
         this.pool = pool;
         localCommands = new PredixyLocalCommands(this);
+        pool.loading.onEnd(() -> clients().forEach(PredixyClient::resume));
     }
 
     long nowNs() {
@@ -94,7 +94,6 @@ final class PredixyDispatcher {
                 replyLocally(request, "-ERR no server avaliable");
                 return;
             }
-            request.precedesTopology = pool.isLoadingTopology();
             connection = connectionTo(server, request);
         }
         send(request, connection);
@@ -165,11 +164,11 @@ final class PredixyDispatcher {
         if (!moved && !Bytes.startsWith(buffer, offset, length, "-ASK ") || ++request.redirects > MAX_REDIRECTS) {
             return false;
         }
-        if (moved && request.command.kind() == Kind.BLOCK && !request.precedesTopology) {
+        if (moved && request.command.kind() == Kind.BLOCK) {
             return false;
         }
         String[] tokens = Bytes.text(buffer, offset, length - 2).split(" ");
-        PoolServer server = tokens.length < 3 ? null : serverAt(tokens[2], request);
+        PoolServer server = tokens.length < 3 ? null : serverAt(tokens[2]);
         PoolConnection connection = server == null ? null : connectionTo(server, request);
         if (connection == null) {
             return false;
@@ -182,10 +181,9 @@ final class PredixyDispatcher {
     }
 
     /** Returns null for an unknown or invalid address. A script can return an error that only resembles a redirect. */
-    private @Nullable PoolServer serverAt(String text, ProxyRequest request) {
+    private @Nullable PoolServer serverAt(String address) {
         try {
-            Address address = PredixyConfig.address(null, text);
-            return request.precedesTopology ? pool.findOrAdd(address, false, "") : pool.find(address);
+            return pool.find(PredixyConfig.address(null, address));
         } catch (IllegalArgumentException e) {
             return null;
         }

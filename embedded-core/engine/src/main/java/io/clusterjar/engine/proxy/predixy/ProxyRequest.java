@@ -28,8 +28,6 @@ final class ProxyRequest extends UpstreamRequest {
 
     final long createdNs;
     int redirects;
-    /** True if it was routed while the pool loaded its topology. It then follows every redirect. */
-    boolean precedesTopology;
     /** Index of the group that a {@code SCAN} has reached; -1 for other requests. */
     int scannedGroup = -1;
     /** The connection that the request was last sent on. */

@@ -24,6 +24,7 @@ abstract class ServerPool {
     final PredixyConfig config;
     final NodePorts ports;
     final PredixyStats stats;
+    final TopologyLoad loading;
     private final Map<Address, PoolServer> servers = new LinkedHashMap<>();
 
     final List<ServerGroup> groups = new ArrayList<>();
@@ -34,6 +35,7 @@ abstract class ServerPool {
         this.config = config;
         this.ports = ports;
         this.stats = stats;
+        loading = new TopologyLoad(ports.timers());
     }
 
     static ServerPool of(PredixyConfig config, NodePorts ports, PredixyStats stats) {
@@ -53,13 +55,8 @@ abstract class ServerPool {
     /** Queries every source of the topology, so that the first requests do not depend on a random choice. */
     abstract void load();
 
-    /** Queries a random source of the topology. */
+    /** Queries a random source of the topology. Not called for fixed groups. */
     abstract void refresh();
-
-    /** Returns true while a cluster pool waits for its slot map after a start or a reset. */
-    boolean isLoadingTopology() {
-        return false;
-    }
 
     /** Loads the topology, and then refreshes it periodically. */
     final void start() {

@@ -11,7 +11,6 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.LocalClient;
-import io.clusterjar.Predixy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,22 +111,6 @@ class PredixyRedirectTest extends ProxyScenario {
         assertThat(client.repeat(2, "GET {b}1")).containsOnly(moved(added));
         advanceMs(30_000);
         assertThat(client.call("GET {b}1")).isEqualTo("v");
-    }
-
-    /** A test can send its first request before the proxy has read the topology. */
-    @ParameterizedTest
-    @ValueSource(strings = {"a", "b", "c"})
-    void shouldFollowEveryRedirectRightAfterAStartOrAReset(String key) {
-        deployment = cluster().startStepped(1);
-        proxy = deployment.proxy(Predixy.config("ClusterServerPool {\nServers {\n+ seed:7000\n}\n}")
-                .port(0));
-        for (int round = 0; round < 2; round++) {
-            ProxyClient blocked = connect().send("BLPOP " + key + " 0");
-
-            assertThat(connect().call("RPUSH " + key + " v")).isEqualTo(":1");
-            assertThat(blocked.reply()).isEqualTo("[" + key + ", v]");
-            deployment.reset();
-        }
     }
 
     private ClusterNode startAndFailOver() {

@@ -94,6 +94,20 @@ class PredixySilentServerTest extends ProxyScenario {
     }
 
     @Test
+    void shouldFailARequestThatHasWaitedForTheConnectAlthoughItExecutes() {
+        start(Pool.SENTINEL, "ServerTimeout 1");
+        assertThat(client.call("SET k old")).isEqualTo(OK);
+        Fault cut = deployment.network().partition(proxy, master);
+        assertThat(client.call("GET k")).isEqualTo(CLOSE);
+        assertThat(client.send("SET k late").replyWithin(Duration.ofSeconds(2))).isEqualTo(NO_REPLY);
+
+        cut.close();
+
+        assertThat(client.reply()).isEqualTo(CLOSE);
+        assertThat(client.call("GET k")).isEqualTo("late");
+    }
+
+    @Test
     void shouldKeepReadsOnAnIsolatedReplica() {
         start(Pool.SENTINEL, "ServerTimeout 1", "DynamicSlaveReadPriority 60");
         assertThat(client.call("GET k")).isEqualTo("nil");
