@@ -88,12 +88,12 @@ final class ClusterAdvice {
         if (isRouted(known) && !willRefresh(old, known.getUri().getPort())) {
             // Own options replace the property, and with Lettuce 6 also the timeout of reactive commands.
             remedies.add("Set " + ConnectionProperties.PREFIX + "lettuce.cluster.refresh.period=5s");
-            remedies.add(
-                    "If your code sets ClusterClientOptions, give them enablePeriodicRefresh and TimeoutOptions.enabled() instead");
+            remedies.add("If your code sets ClusterClientOptions, give them enablePeriodicRefresh"
+                    + " and TimeoutOptions.enabled() instead");
         }
         List<String> hints = isUnanswered && !hasNodeFilter()
-                ? List.of(
-                        "A command for all masters, such as KEYS, also needs the nodeFilter in the manual's \"Client configuration\"")
+                ? List.of("A command for all masters, such as KEYS, also needs the nodeFilter"
+                        + " in the manual's \"Client configuration\"")
                 : List.of();
         return new Finding(factory.bean(), old, remedies, hints);
     }

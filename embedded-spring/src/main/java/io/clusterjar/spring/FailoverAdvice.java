@@ -80,8 +80,8 @@ final class FailoverAdvice {
         findings.forEach(it -> lines.add("a failover occurred, but the bean '" + it.bean + "' still used "
                 + it.oldMaster.name() + ", the old master:"));
         findings.stream().flatMap(it -> it.remedies.stream()).distinct().forEach(it -> lines.add("  " + it));
-        lines.add(
-                "  Lettuce takes seconds to switch, so retry the next command with the deployment's await().untilAsserted(..)");
+        lines.add("  Lettuce takes seconds to switch, so retry the next command"
+                + " with the deployment's await().untilAsserted(..)");
         findings.stream().flatMap(it -> it.hints.stream()).distinct().forEach(it -> lines.add("  " + it));
         return lines;
     }

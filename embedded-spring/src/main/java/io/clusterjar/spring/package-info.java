@@ -23,9 +23,9 @@
  * <h2>Client configuration</h2>
  *
  * The application's other client settings are unchanged, so a client that cannot recover from a failover in production
- * also fails the test. The failure report names the settings that Lettuce lacks. Use {@link ClientDefaults#FAST_FAILOVER} if the
- * test is not about the client. Clients run in real time, so a command can still time out shortly after a
- * fast-forwarded failover.
+ * also fails the test. The failure report names the settings that Lettuce lacks. Use
+ * {@link ClientDefaults#FAST_FAILOVER} if the test is not about the client. Clients run in real time, so a command can
+ * still time out shortly after a fast-forwarded failover.
  *
  * <h2>Between tests</h2>
  *

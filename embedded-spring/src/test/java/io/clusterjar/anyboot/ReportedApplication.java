@@ -18,7 +18,7 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestExecutionListener;
 
-/** A running application whose test can fail. It bypasses Spring's context cache, so that equal ones run in parallel. */
+/** A running application whose test can fail. It bypasses Spring's context cache, so equal ones can coexist. */
 record ReportedApplication(ConfigurableApplicationContext context) implements AutoCloseable {
     static final String KEY = "cart:42";
 
