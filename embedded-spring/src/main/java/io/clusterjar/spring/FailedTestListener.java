@@ -43,7 +43,7 @@ final class FailedTestListener implements TestExecutionListener {
         if (deployment != null) {
             String method = test.getTestMethod().getName();
             List<String> advice = new ArrayList<>();
-            if (HAS_LETTUCE) {
+            if (HAS_LETTUCE && !deployment.isClosed()) {
                 advice.addAll(FailoverAdvice.of(deployment, context, failure));
             }
             ContextCleanup cleanup = ContextCleanup.in(context);

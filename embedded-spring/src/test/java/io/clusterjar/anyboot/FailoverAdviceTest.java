@@ -338,6 +338,14 @@ class FailoverAdviceTest {
     }
 
     @Test
+    void shouldGiveNoAdviceWhenTheTestHasClosedTheDeployment() {
+        start(lettuce(Cluster.class));
+        application.deployment().close();
+
+        assertThat(application.advice()).isEmpty();
+    }
+
+    @Test
     void shouldGiveNoAdviceWhenNoSentinelRuns() {
         start(lettuce(Sentinel.class));
         sentinel().sentinels().forEach(it -> it.crash());
