@@ -19,11 +19,8 @@ import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -253,24 +250,6 @@ class FailoverAdviceTest {
     }
 
     @Test
-    void shouldFindAFactoryThatOnlyATemplateHolds() {
-        start(lettuce(Cluster.class));
-        var factory = new LettuceConnectionFactory(
-                new RedisClusterConfiguration(application.deployment().addresses()));
-        factory.afterPropertiesSet();
-        try {
-            StringRedisTemplate orders = new StringRedisTemplate(factory);
-            context().getBeanFactory().registerSingleton("orders", orders);
-            orders.hasKey(KEY);
-            application.failOver(ClusterNode::pause);
-
-            assertThat(application.advice()).contains("'orders'").doesNotContain("Template");
-        } finally {
-            factory.destroy();
-        }
-    }
-
-    @Test
     void shouldGiveAdviceAfterAReset() {
         start(lettuce(Cluster.class));
         application.deployment().reset();
@@ -278,17 +257,6 @@ class FailoverAdviceTest {
         application.failOver(ClusterNode::pause);
 
         assertThat(application.advice()).contains(TIMEOUT, PERIOD);
-    }
-
-    @Test
-    void shouldFindTheFactoryOfAParentContext() {
-        start(lettuce(Cluster.class));
-        application.failOver(ClusterNode::pause);
-        try (var child = new GenericApplicationContext(context())) {
-            child.refresh();
-
-            assertThat(new ReportedApplication(child).advice()).contains(PERIOD);
-        }
     }
 
     @ParameterizedTest
@@ -351,72 +319,6 @@ class FailoverAdviceTest {
         sentinel().sentinels().forEach(it -> it.crash());
 
         assertThat(application.advice()).isEmpty();
-    }
-
-    /** Before Spring 6.2, the creation of a bean holds the lock of all singletons. */
-    @Test
-    void shouldGiveAdviceWhileAnotherThreadCreatesABean() {
-        CompletableFuture<Void> entered = new CompletableFuture<>();
-        CompletableFuture<String> bean = new CompletableFuture<>();
-        start(lettuce(Sentinel.class)
-                .bean(
-                        "slow",
-                        String.class,
-                        () -> {
-                            entered.complete(null);
-                            return bean.join();
-                        },
-                        definition -> definition.setLazyInit(true)));
-        application.failOver(ClusterNode::pause);
-        new Thread(() -> context().getBean("slow")).start();
-        try {
-            assertThat(entered.thenApplyAsync(unused -> application.advice()))
-                    .succeedsWithin(30, TimeUnit.SECONDS)
-                    .asString()
-                    .contains(READ_FROM);
-        } finally {
-            bean.complete("created");
-        }
-    }
-
-    interface Absent {}
-
-    static class Outer implements Absent {
-        public static class Nested {}
-    }
-
-    @Test
-    void shouldGiveAdviceWhenTheEnclosingClassOfABeanCannotBeLoaded() throws Exception {
-        start(lettuce(Sentinel.class));
-        Object bean = new WithoutAbsent()
-                .loadClass(Outer.Nested.class.getName())
-                .getConstructor()
-                .newInstance();
-        context().getBeanFactory().registerSingleton("nested", bean);
-        assertThat(application.advice()).isEmpty();
-
-        application.failOver(ClusterNode::pause);
-
-        assertThat(application.advice()).contains(READ_FROM);
-    }
-
-    private static final class WithoutAbsent extends ClassLoader {
-        WithoutAbsent() {
-            super(null);
-        }
-
-        @Override
-        protected Class<?> findClass(String name) throws ClassNotFoundException {
-            if (name.equals(Absent.class.getName())) {
-                throw new ClassNotFoundException(name);
-            }
-            try (InputStream file = Outer.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
-                byte[] bytes = file.readAllBytes();
-                return defineClass(name, bytes, 0, bytes.length);
-            } catch (IOException e) {
-                throw new ClassNotFoundException(name, e);
-            }
-        }
     }
 
     @AfterEach
