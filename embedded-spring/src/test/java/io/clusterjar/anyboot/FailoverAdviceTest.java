@@ -156,8 +156,8 @@ class FailoverAdviceTest {
         application.failOver(ClusterNode::crash);
         refreshTopology();
 
-        Throwable failure = catchThrowable(
-                () -> context().getBean(StringRedisTemplate.class).keys("*"));
+        Throwable failure =
+                catchThrowable(() -> clusterClient().connect().sync().keys("*"));
 
         assertThat(application.adviceFor(failure)).contains("nodeFilter");
     }
