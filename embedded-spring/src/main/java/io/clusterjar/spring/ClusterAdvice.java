@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.access.Handles;
+import io.clusterjar.frameworks.RoleChanges;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
 import io.clusterjar.frameworks.recovery.Reflected;
 import io.clusterjar.spring.FailoverAdvice.Finding;
@@ -58,7 +59,7 @@ final class ClusterAdvice {
 
     /** Returns true if a promoted node has taken over this node's slots, or has become its master. */
     private boolean isReplaced(ClusterNode old) {
-        Set<String> promoted = Handles.deployment(cluster).launcher().recorder().nodesWithChangedRole();
+        Set<String> promoted = RoleChanges.of(cluster);
         return cluster.masters().stream()
                 .filter(master -> promoted.contains(master.name()))
                 .anyMatch(master -> old.isMaster()

@@ -4,7 +4,6 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.engine.port.time.Durations;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisException;
 import java.time.Duration;
@@ -71,7 +70,7 @@ final class FailoverAdvice {
         return isUnlimited || timeout.compareTo(MAX_TIMEOUT) > 0
                 ? Optional.of("Set " + ConnectionProperties.PREFIX
                         + "timeout=2s, or commandTimeout if your code configures the factory; it is now "
-                        + Durations.format(timeout))
+                        + timeout.toSeconds() + "s")
                 : Optional.empty();
     }
 
