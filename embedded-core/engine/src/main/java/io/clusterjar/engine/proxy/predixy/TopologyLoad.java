@@ -1,6 +1,8 @@
 package io.clusterjar.engine.proxy.predixy;
 
+import io.clusterjar.engine.port.time.Processor;
 import io.clusterjar.engine.port.time.Timers;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ final class TopologyLoad {
     private final Timers timers;
     private Runnable listener = () -> {};
     private Timers.@Nullable Timer deadline;
+    private Timers.@Nullable Timer nextPoll;
     private int pendingSources;
 
     TopologyLoad(Timers timers) {
@@ -31,8 +34,22 @@ final class TopologyLoad {
     /** Starts to wait for the queries to this number of servers or sentinels. */
     void begin(int sources) {
         Timers.cancel(deadline);
+        Timers.cancel(nextPoll);
         pendingSources = sources;
         deadline = sources > 0 ? timers.after(MAX_WAIT_MS, this::end) : null;
+        if (isActive() && timers.processor().isRealTime()) {
+            pollRealTime(timers.processor().realNs());
+        }
+    }
+
+    /** Limits the wait in real time too, because the deadline does not pass while a test freezes the clock. */
+    private void pollRealTime(long startNs) {
+        Processor processor = timers.processor();
+        if (TimeUnit.NANOSECONDS.toMillis(processor.realNs() - startNs) >= MAX_WAIT_MS) {
+            end();
+        } else {
+            nextPoll = processor.nextSlice(MAX_WAIT_MS, () -> pollRealTime(startNs));
+        }
     }
 
     /** Records that the query to a source has ended. */
@@ -45,6 +62,7 @@ final class TopologyLoad {
     private void end() {
         if (isActive()) {
             Timers.cancel(deadline);
+            Timers.cancel(nextPoll);
             deadline = null;
             listener.run();
         }
