@@ -33,21 +33,27 @@ final class ClusterAdvice {
     /** True if the test has failed because a command of Lettuce got no reply. */
     private final boolean isUnanswered;
 
-    private ClusterAdvice(LettuceFactory factory, EmbeddedCluster cluster, boolean isUnanswered) {
+    /** True if no other factory can have sent that command. */
+    private final boolean isOnlyFactory;
+
+    private ClusterAdvice(
+            LettuceFactory factory, EmbeddedCluster cluster, boolean isUnanswered, boolean isOnlyFactory) {
         this.factory = factory;
         this.cluster = cluster;
         connections = new LettuceRecovery(factory.client(), cluster);
         this.isUnanswered = isUnanswered;
+        this.isOnlyFactory = isOnlyFactory;
     }
 
     /** Returns a finding if a replaced master blocks the commands of the factory. */
-    static Optional<Finding> inspect(LettuceFactory factory, EmbeddedCluster cluster, boolean isUnanswered) {
+    static Optional<Finding> inspect(
+            LettuceFactory factory, EmbeddedCluster cluster, boolean isUnanswered, boolean isOnlyFactory) {
         // The getter would load the topology of a factory that has never connected.
         if (!(factory.client() instanceof RedisClusterClient client)
                 || !(new Reflected(client).field("partitions").value() instanceof Partitions topology)) {
             return Optional.empty();
         }
-        ClusterAdvice advice = new ClusterAdvice(factory, cluster, isUnanswered);
+        ClusterAdvice advice = new ClusterAdvice(factory, cluster, isUnanswered, isOnlyFactory);
         return cluster.nodes().stream()
                 .filter(node -> cluster.queryAtomically(() -> advice.isReplaced(node)))
                 .flatMap(old -> Stream.ofNullable(topology.getPartitionByNodeId(old.id())))
@@ -76,10 +82,14 @@ final class ClusterAdvice {
     private boolean blocksCommands(RedisClusterNode old) {
         int port = old.getUri().getPort();
         boolean isUsed = connections.hasRoutedTo(port);
-        // After a refresh, Lettuce does not resend the commands that it has already given to the old master.
-        return isRouted(old)
-                ? isUnanswered || (isUsed && !isReachable(cluster.node(old.getNodeId()), port))
-                : (isUnanswered && isUsed) || connections.hasQueuedCommandFor(port);
+        if (!isRouted(old)) {
+            // After a refresh, Lettuce does not resend the commands that it has already given to the old master.
+            return (isUnanswered && isUsed) || connections.hasQueuedCommandFor(port);
+        }
+        // A failed first connect leaves no connection that would identify the factory.
+        return isUsed
+                ? isUnanswered || !isReachable(cluster.node(old.getNodeId()), port)
+                : isUnanswered && isOnlyFactory;
     }
 
     private Finding findingFor(RedisClusterNode known) {

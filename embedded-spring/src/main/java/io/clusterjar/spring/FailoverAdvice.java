@@ -40,9 +40,11 @@ final class FailoverAdvice {
         try {
             boolean isUnanswered = isUnanswered(failure);
             List<Finding> findings = new ArrayList<>();
-            for (LettuceFactory factory : LettuceFactory.allIn(context)) {
+            List<LettuceFactory> factories = LettuceFactory.allIn(context);
+            for (LettuceFactory factory : factories) {
                 if (deployment instanceof EmbeddedCluster cluster) {
-                    ClusterAdvice.inspect(factory, cluster, isUnanswered).ifPresent(findings::add);
+                    ClusterAdvice.inspect(factory, cluster, isUnanswered, factories.size() == 1)
+                            .ifPresent(findings::add);
                 } else if (deployment instanceof EmbeddedSentinel sentinel) {
                     SentinelAdvice.inspect(factory, sentinel, isUnanswered).ifPresent(findings::add);
                 }

@@ -9,6 +9,7 @@ import io.clusterjar.anyboot.ReportedApplication.Cluster;
 import io.clusterjar.anyboot.ReportedApplication.Sentinel;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -17,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** The report of a failed test finds the connection factories, whatever other beans the context has. */
 @Tag("slow")
@@ -77,6 +80,21 @@ class FactoryLookupTest {
                     .contains("readFrom");
         } finally {
             bean.complete("created");
+        }
+    }
+
+    @Test
+    void shouldKeepTheReportWhenAFactoryCannotBeInspected() {
+        Object unknown = Application.implement(LettuceClientConfiguration.class, Map.of(), unused -> {});
+        start(new Application(Client.LETTUCE, Cluster.class));
+        application.failOver(ClusterNode::pause);
+        var factory = context().getBean(LettuceConnectionFactory.class);
+        var settings = factory.getClientConfiguration();
+        ReflectionTestUtils.setField(factory, "clientConfiguration", unknown);
+        try {
+            assertThat(application.advice()).startsWith("Cannot inspect the connections of Lettuce: ");
+        } finally {
+            ReflectionTestUtils.setField(factory, "clientConfiguration", settings);
         }
     }
 

@@ -202,6 +202,9 @@ class FailoverAdviceTest {
         await.until("its replica is promoted", replica::isMaster);
 
         assertThat(application.advice()).isEmpty();
+        assertThat(application.adviceFor(timeout()))
+                .as("after a failed first connect")
+                .contains(PERIOD);
     }
 
     @Test
@@ -247,6 +250,19 @@ class FailoverAdviceTest {
                 .contains("'redisConnectionFactory'", "'behindAView'")
                 .containsOnlyOnce(PERIOD)
                 .doesNotContain("'unused'");
+    }
+
+    @Test
+    void shouldNotBlameAFactoryOfOtherKeysForTheTimeoutOfAnother() {
+        start(lettuce(Cluster.class));
+        EmbeddedCluster cluster = (EmbeddedCluster) application.deployment();
+        addFactory("other", new RedisClusterConfiguration(cluster.addresses()))
+                .hasKey(cluster.masterOf("b").equals(application.master()) ? "a" : "b");
+        application.failOver(ClusterNode::pause);
+
+        assertThat(application.adviceFor(timeout()))
+                .contains("'redisConnectionFactory'")
+                .doesNotContain("'other'");
     }
 
     @Test
