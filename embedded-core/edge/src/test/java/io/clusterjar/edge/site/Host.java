@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.clusterjar.testing.Namespace;
 import io.clusterjar.testing.OtherJvm;
 import java.io.File;
 import java.io.IOException;

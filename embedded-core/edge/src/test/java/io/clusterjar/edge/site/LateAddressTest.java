@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.testing.Namespace;
 import io.clusterjar.testing.OtherJvm;
 import java.io.BufferedReader;
 import java.net.Socket;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.testing.Namespace;
 import io.clusterjar.testing.OtherJvm;
 import io.clusterjar.testing.RedisCli;
 import java.io.IOException;

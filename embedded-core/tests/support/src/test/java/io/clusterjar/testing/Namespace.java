@@ -1,11 +1,9 @@
-package io.clusterjar.edge.site;
+package io.clusterjar.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.clusterjar.testing.OptionalProgram;
-import io.clusterjar.testing.Precondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,17 +16,17 @@ import org.junit.jupiter.api.condition.OS;
  * An anonymous network and mount namespace. It belongs to a process that ends with its standard input, so the kernel
  * removes the namespace, its interfaces, rules and mounts even if the test's JVM is killed.
  */
-final class Namespace implements AutoCloseable {
+public final class Namespace implements AutoCloseable {
     private static final int COMMAND_TIMEOUT_S = 20;
 
     /** The output of a command, including its errors. */
-    record Result(int exitCode, String output) {}
+    public record Result(int exitCode, String output) {}
 
     private final Path scratch;
     private final Process holder;
 
     /** Creates a namespace, or skips the test if this system does not permit that. */
-    Namespace(Path scratch) throws IOException {
+    public Namespace(Path scratch) throws IOException {
         assumeTrue(OS.LINUX.isCurrentOs(), "network namespaces need Linux");
         this.scratch = scratch;
         List.of(OptionalProgram.NSENTER, OptionalProgram.IP, OptionalProgram.NFT, OptionalProgram.MOUNT)
@@ -41,17 +39,17 @@ final class Namespace implements AutoCloseable {
         Precondition.require("ready".equals(greeting), "network namespaces need root: " + greeting);
     }
 
-    long pid() {
+    public long pid() {
         return holder.pid();
     }
 
     /** Returns the path by which this JVM reaches a file under the namespace's mounts. */
-    Path resolve(Path absolute) {
+    public Path resolve(Path absolute) {
         return Path.of("/proc/" + pid() + "/root" + absolute);
     }
 
     /** Returns a builder for a command in this namespace. The command keeps the process ID. */
-    ProcessBuilder command(List<String> command) {
+    public ProcessBuilder command(List<String> command) {
         assertThat(holder.isAlive()).as("the namespace exists").isTrue();
         List<String> line = new ArrayList<>(
                 List.of(OptionalProgram.NSENTER.require().toString(), "--target", "" + pid(), "--net", "--mount"));
@@ -60,14 +58,14 @@ final class Namespace implements AutoCloseable {
     }
 
     /** Runs a command that must succeed. */
-    void run(OptionalProgram program, String... arguments) throws IOException, InterruptedException {
+    public void run(OptionalProgram program, String... arguments) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(program.require().toString()));
         line.addAll(List.of(arguments));
         Result result = tryRun(line, "");
         assertThat(result.exitCode()).as("%s: %s", line, result.output()).isZero();
     }
 
-    Result tryRun(List<String> line, String input) throws IOException, InterruptedException {
+    public Result tryRun(List<String> line, String input) throws IOException, InterruptedException {
         Path in = Files.writeString(scratch.resolve("input"), input);
         Path out = scratch.resolve("output");
         Process process = command(line)
