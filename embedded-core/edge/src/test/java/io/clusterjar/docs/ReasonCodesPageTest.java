@@ -169,7 +169,9 @@ class ReasonCodesPageTest {
             case MISCONFIGURED ->
                 row(
                         "Machines differ in `--modules`, `--confirm-replies` or `--outbox`, `--peers` "
-                                + "lacks this machine, a replica or a machine without `--outbox` has queued events, "
+                                + "lacks this machine, an [address](../guides/edge/edge-deployment.md"
+                                + "#addresses-containers-and-nat) is unreachable, "
+                                + "a replica or a machine without `--outbox` has queued events, "
                                 + "or a [parameter](../guides/edge/edge-operations.md#administrative-commands) "
                                 + "is unsafe",
                         "Never",

@@ -78,6 +78,11 @@ public record ClusterNodesEntry(
         return new SlotSpan(first, dash < 0 ? first : Integer.parseInt(text.substring(dash + 1)));
     }
 
+    /** Returns a copy with another address. */
+    public ClusterNodesEntry at(Address other) {
+        return new ClusterNodesEntry(id, other, flags, masterId, epoch, connected, slots, openSlots);
+    }
+
     public boolean hasFlag(String flag) {
         return flags.contains(flag);
     }

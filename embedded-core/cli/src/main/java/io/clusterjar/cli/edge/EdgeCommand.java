@@ -34,7 +34,8 @@ import picocli.CommandLine.Model.CommandSpec;
             "Examples:",
             "  clusterjar edge --directory data --port 6379",
             "  clusterjar edge --directory data --replica-of central:6379 --replica-of-password-file secret",
-            "  clusterjar edge --directory data --bind a --port 6379 --peers a:6379,b:6379,c:6379 --password-file secret"
+            "  clusterjar edge --directory data --bind 10.0.0.1 --port 6379 --password-file secret \\",
+            "      --peers 10.0.0.1:6379,10.0.0.2:6379,10.0.0.3:6379"
         })
 public final class EdgeCommand implements Callable<Integer> {
     private final Context context;

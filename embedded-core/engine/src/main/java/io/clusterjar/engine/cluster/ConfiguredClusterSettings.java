@@ -3,6 +3,7 @@ package io.clusterjar.engine.cluster;
 import io.clusterjar.engine.cluster.gossip.ClientDetails;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.InjectedBug;
+import io.clusterjar.engine.config.MachineLink;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.profile.ServerProfile;
 import java.util.List;
@@ -104,7 +105,9 @@ final class ConfiguredClusterSettings implements ClusterSettings {
 
     @Override
     public String announcedIp() {
-        return config.text(ConfigKey.CLUSTER_ANNOUNCE_IP);
+        String configured = config.text(ConfigKey.CLUSTER_ANNOUNCE_IP);
+        MachineLink machine = config.machineLink();
+        return configured.isEmpty() && machine != null ? machine.announcedIp() : configured;
     }
 
     @Override

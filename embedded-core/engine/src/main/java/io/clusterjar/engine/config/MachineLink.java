@@ -23,6 +23,16 @@ public final class MachineLink {
     }
 
     private volatile @Nullable Handler handler;
+    private volatile String announcedIp = "";
+
+    /** Sets the IP address that nodes without {@code cluster-announce-ip} announce, or an empty string for none. */
+    public void announce(String ip) {
+        announcedIp = ip;
+    }
+
+    public String announcedIp() {
+        return announcedIp;
+    }
 
     public void attach(Handler machine) {
         handler = machine;

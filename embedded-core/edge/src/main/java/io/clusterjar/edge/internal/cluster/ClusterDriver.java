@@ -59,6 +59,9 @@ final class ClusterDriver {
         /** Called in each round with a shard that confirms nothing, or null. */
         default void onUnconfirmed(@Nullable Reason problem, Impact impact) {}
 
+        /** Called after each observation with an address that nodes or clients cannot reach, or null. */
+        default void onAddresses(@Nullable Reason problem) {}
+
         /** Called in each round with a difference between the machines' clocks, or null. */
         default void onClocks(@Nullable Reason problem) {}
 
@@ -86,6 +89,7 @@ final class ClusterDriver {
     private final long nodeTimeoutMs;
     private final ResizeDriver resizes;
     private final TwinCheck twins;
+    private final OwnAddress address;
     /** The time before which a step is not repeated. */
     private final Map<StepKey, Long> retryAtMs = new HashMap<>();
     /** The time from which every plan has contained a step. */
@@ -117,6 +121,7 @@ final class ClusterDriver {
         nodeTimeoutMs = Long.parseLong(nodes.get(0).managedNode().initialParameter("cluster-node-timeout"));
         resizes = new ResizeDriver(settings, access, nodeTimeoutMs);
         twins = new TwinCheck(settings, nodes, access, nodeTimeoutMs);
+        address = new OwnAddress(settings, nodes, access);
         servedAtMs = access.nowMs() - 2 * nodeTimeoutMs - 1; // a machine that starts has no failover to wait for
         confirmedAtMs = access.nowMs();
     }
@@ -129,7 +134,8 @@ final class ClusterDriver {
             return IDLE_PERIOD_MS;
         }
         settled = null;
-        if (!mark(Peer.State.ACTIVE)) {
+        address.update(own);
+        if (address.mayJoin() && !mark(Peer.State.ACTIVE)) {
             listener.onRemoved("this machine was removed from the cluster");
             return IDLE_PERIOD_MS;
         }
@@ -147,9 +153,9 @@ final class ClusterDriver {
         }
         listener.onMissing(seen.missing());
         Map<Address, Server> local = findOwnNodes(seen);
-        Plan plan = local.isEmpty()
-                ? Plan.waiting(ServiceProblems.ownAbsence(seen, nodes.stream().anyMatch(Server::isRunning)))
-                : Planner.plan(seen, settings.replicas());
+        Reason misaddressed = address.check(seen, local);
+        Plan plan = plan(seen, local, misaddressed);
+        listener.onAddresses(Objects.equals(misaddressed, plan.pending()) ? null : misaddressed);
         Reason failure = execute(plan, seen, local);
         Reason delay = local.isEmpty() ? null : resizes.runRound(seen, plan, own);
         Reason state = plan.pending();
@@ -162,13 +168,23 @@ final class ClusterDriver {
             pending = state;
             changedAtMs = access.nowMs();
         }
-        boolean healthy = report(seen, local);
+        boolean healthy = report(seen, local) && misaddressed == null;
         if (healthy && plan.steps().isEmpty() && access.nowMs() - changedAtMs >= SETTLING_MS) {
             settled = new SettledSite(seen, local, access);
         }
         return !plan.isSettled() && (resizes.isBusy() || access.nowMs() - changedAtMs < BUSY_LIMIT_MS)
                 ? BUSY_PERIOD_MS
                 : IDLE_PERIOD_MS;
+    }
+
+    /** A wrong address prevents the founding of a site, but not the repairs of one that exists. */
+    private Plan plan(Observation seen, Map<Address, Server> local, @Nullable Reason misaddressed) {
+        if (misaddressed != null && (local.isEmpty() || !seen.isFounded())) {
+            return Plan.waiting(misaddressed);
+        }
+        return local.isEmpty()
+                ? Plan.waiting(ServiceProblems.ownAbsence(seen, nodes.stream().anyMatch(Server::isRunning)))
+                : Planner.plan(seen, settings.replicas());
     }
 
     /** Passes the problems to the listener, and returns true if there are none and all nodes have answered. */

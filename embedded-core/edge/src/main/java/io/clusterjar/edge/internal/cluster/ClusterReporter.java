@@ -90,6 +90,11 @@ final class ClusterReporter implements ClusterDriver.Listener {
     }
 
     @Override
+    public void onAddresses(@Nullable Reason problem) {
+        report("addresses", Impact.DEGRADED, problem);
+    }
+
+    @Override
     public void onClocks(@Nullable Reason problem) {
         report("clocks", Impact.DEGRADED, problem);
     }

@@ -20,6 +20,8 @@ record MissingPeer(String name, Cause cause, String text) {
         LOADING,
         /** Rejects a certificate or the login. */
         REJECTED,
+        /** Is a second address of another peer. */
+        ALIAS,
         OTHER_SITE,
         /** Has a copy of another machine's directory. */
         COPY,
@@ -57,6 +59,7 @@ record MissingPeer(String name, Cause cause, String text) {
                     case UNRESOLVED -> ReasonCode.ADDRESS_UNAVAILABLE;
                     case UNREACHABLE, LOADING -> ReasonCode.MACHINE_MISSING;
                     case REJECTED -> ReasonCode.CREDENTIALS;
+                    case ALIAS -> ReasonCode.MISCONFIGURED;
                     case OTHER_SITE, COPY, CONTESTED -> ReasonCode.WRONG_DIRECTORY;
                 };
         return code.because(text);

@@ -47,6 +47,13 @@ record NodeReport(
         this(address, view, linkUp, offset, keys, status, SlotStatus.parse(""), Set.of(), null);
     }
 
+    /** Parses the reply of {@code node} to {@code CLUSTER NODES}, with addresses that compare with those of peers. */
+    static List<ClusterNodesEntry> parseView(Address node, String text) {
+        return ClusterNodesEntry.parseAll(node, text).stream()
+                .map(entry -> entry.at(Hosts.asResolved(entry.address())))
+                .toList();
+    }
+
     ClusterNodesEntry self() {
         for (ClusterNodesEntry entry : view) {
             if (entry.hasFlag("myself")) {

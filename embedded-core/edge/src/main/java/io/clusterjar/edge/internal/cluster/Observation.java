@@ -186,6 +186,11 @@ final class Observation {
         return missing.isEmpty();
     }
 
+    /** Returns true if a reporting node knows an owner of any slot. */
+    boolean isFounded() {
+        return reports.values().stream().anyMatch(NodeReport::knowsCluster);
+    }
+
     boolean isLoading() {
         return loading;
     }
@@ -337,7 +342,7 @@ final class Observation {
         return status == null || status.current().contains(replica.member());
     }
 
-    private static boolean isLinked(@Nullable ClusterNodesEntry entry) {
+    static boolean isLinked(@Nullable ClusterNodesEntry entry) {
         return entry != null && entry.connected() && !entry.hasFlag("fail") && !entry.hasFlag("fail?");
     }
 }

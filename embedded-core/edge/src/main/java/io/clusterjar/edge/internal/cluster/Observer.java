@@ -67,8 +67,9 @@ final class Observer {
      */
     Observation observe(@Nullable Address own) throws InterruptedException {
         List<MissingPeer> missing = new ArrayList<>();
+        Set<Address> listed = settings.resolve(access, missing);
         Set<Address> addresses = new TreeSet<>(ORDER);
-        addresses.addAll(settings.resolve(access, missing));
+        addresses.addAll(listed);
         addresses.addAll(added);
         if (missing.isEmpty() && addresses.size() < settings.machines()) {
             String count = addresses.size() + " of " + settings.machines();
@@ -89,10 +90,71 @@ final class Observer {
                 machines.add(machine);
             }
         }
-        machines.sort(Comparator.comparing(Peer::address, ORDER));
+        machines.sort(Comparator.comparing((Peer machine) -> announcedAddress(machine, reports), ORDER)
+                .thenComparing(Peer::address, ORDER));
+        removeAliases(listed, machines, reports, missing);
         removeStrangers(machines, reports, missing);
         Observation seen = new Observation(machines, reports, missing, loading);
         return updateAdded(seen, addresses) ? observe(own) : seen;
+    }
+
+    /** Returns an address on which all machines agree, even if a name resolves differently on each of them. */
+    private static Address announcedAddress(Peer machine, List<NodeReport> reports) {
+        return reports.stream()
+                .filter(node -> machine.nodes().contains(node.address()))
+                .map(node -> node.self().address().withPort(machine.address().port()))
+                .filter(address -> Hosts.isIp(address) && !Hosts.isLoopback(address))
+                .findFirst()
+                .orElse(machine.address());
+    }
+
+    /** Keeps one address of a machine that answers at several. It would otherwise look like a copy of itself. */
+    private void removeAliases(
+            Set<Address> listed, List<Peer> machines, List<NodeReport> reports, List<MissingPeer> missing) {
+        List<Peer> preferredFirst = machines.stream()
+                .sorted(Comparator.comparing((Peer machine) -> !listed.contains(machine.address()))
+                        .thenComparing(machine -> !machine.address().equals(announcedAddress(machine, reports))))
+                .toList();
+        Map<String, Address> kept = new HashMap<>();
+        int distinct = listed.size();
+        for (Peer machine : preferredFirst) {
+            List<NodeReport> nodes = reports.stream()
+                    .filter(node -> machine.nodes().contains(node.address()))
+                    .toList();
+            try {
+                Address original = sameNodeAt(kept, nodes);
+                if (original == null) {
+                    nodes.forEach(node -> kept.putIfAbsent(node.id(), node.address()));
+                    continue;
+                }
+                machines.remove(machine);
+                if (listed.contains(machine.address()) && --distinct < settings.machines()) {
+                    missing.add(MissingPeer.at(
+                            machine.address(),
+                            Cause.ALIAS,
+                            "is the machine at " + original.toBracketedString() + "; list each machine once"));
+                }
+            } catch (IOException e) {
+                missing.add(classify(machine.address(), e));
+            }
+            reports.removeAll(nodes);
+            nodes.forEach(node -> answeringIds.remove(node.id()));
+        }
+    }
+
+    /** Returns the address in {@code known} of one of the nodes, or null. Unlike a copy, it has the same run ID. */
+    private @Nullable Address sameNodeAt(Map<String, Address> known, List<NodeReport> nodes) throws IOException {
+        for (NodeReport node : nodes) {
+            Address other = known.get(node.id());
+            if (other != null) {
+                String runId = TwinSearch.read(access, other).runId();
+                if (!runId.isEmpty()
+                        && runId.equals(TwinSearch.read(access, node.address()).runId())) {
+                    return other;
+                }
+            }
+        }
+        return null;
     }
 
     /** Treats a machine of another site like one that does not answer. It may have taken the address of one. */
@@ -183,7 +245,7 @@ final class Observer {
         String offset = "slave_repl_offset:";
         return new NodeReport(
                 node,
-                ClusterNodesEntry.parseAll(node, nodes),
+                NodeReport.parseView(node, nodes),
                 info.contains("master_link_status:up"),
                 info.lines()
                         .filter(line -> line.startsWith(offset))

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * slots. The machines therefore never found two clusters.
  */
 final class Planner {
+    static final String FOUNDING_WAITS = "the cluster forms once all peers are reachable: ";
+
     private Planner() {}
 
     static Plan plan(Observation seen, int replicas) {
@@ -47,17 +49,16 @@ final class Planner {
     }
 
     private static Plan layout(Observation seen, int replicas) {
-        List<NodeReport> joined =
-                seen.reports().stream().filter(NodeReport::knowsCluster).toList();
-        if (joined.isEmpty() && !seen.isComplete()) {
-            return Plan.waitingForPeers("the cluster forms once all peers are reachable: ", seen);
+        boolean founding = !seen.isFounded();
+        if (founding && !seen.isComplete()) {
+            return Plan.waitingForPeers(FOUNDING_WAITS, seen);
         }
-        List<Step> epochs = joined.isEmpty() ? firstEpochs(seen) : List.of();
+        List<Step> epochs = founding ? firstEpochs(seen) : List.of();
         if (!epochs.isEmpty()) {
             return Plan.settling(epochs, "the cluster is forming");
         }
         Plan roles = roles(seen, replicas);
-        List<Step> steps = meetings(seen, joined.isEmpty());
+        List<Step> steps = meetings(seen, founding);
         if (roles.isSettled() && steps.isEmpty()) {
             return roles;
         }

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds what affects the clients of a machine, and what no plan can repair. Each result is a reason, or null. */
 final class ServiceProblems {
+    private static final String ABSENCE_REMEDY =
+            ". The peers must list this machine at an address that its bind covers."
+                    + " Behind NAT, it must reach its own published ports";
+
     private ServiceProblems() {}
 
     /** Returns the reason of a machine that has found none of its own nodes. */
@@ -24,7 +28,8 @@ final class ServiceProblems {
                 : ReasonCode.MISCONFIGURED;
         return (running ? code : ReasonCode.NODE_STOPPED)
                 .because("this machine does not answer at any address of the peers"
-                        + (seen.isComplete() ? "" : ": " + MissingPeer.describe(seen.missing())));
+                        + (seen.isComplete() ? "" : ": " + MissingPeer.describe(seen.missing()))
+                        + (running && code == ReasonCode.MISCONFIGURED ? ABSENCE_REMEDY : ""));
     }
 
     /** A node that loads its data is missing for the planner, but nobody needs to start it. */

@@ -6,7 +6,6 @@ import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.site.rules.CopyStatus;
 import io.clusterjar.engine.site.slots.SlotStatus;
 import io.clusterjar.internal.deployment.Server;
-import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -67,7 +66,7 @@ final class SettledSite {
     }
 
     private static boolean hasTable(NodeReport node, String text) {
-        return ClusterNodesEntry.parseAll(node.address(), text).equals(node.view());
+        return NodeReport.parseView(node.address(), text).equals(node.view());
     }
 
     /** Ignores the offset, so that writes are no change. */

@@ -6,9 +6,6 @@ import io.clusterjar.engine.site.election.Admission;
 import io.clusterjar.engine.site.election.Presence;
 import io.clusterjar.engine.site.election.Presence.State;
 import io.clusterjar.internal.deployment.Server;
-import io.clusterjar.internal.launch.ManagedNode;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -137,26 +134,10 @@ final class TwinCheck {
     }
 
     private List<Presence> presences() {
-        List<Presence> all = new ArrayList<>();
-        forEachNode(admission -> all.add(admission.presence()));
-        return all;
+        return OwnNodes.presences(nodes);
     }
 
     private void forEachNode(Consumer<Admission> action) {
-        for (Server node : nodes) {
-            ManagedNode managed = node.managedNode();
-            try {
-                if (node.isRunning()) {
-                    node.deployment()
-                            .launcher()
-                            .lifecycle()
-                            .runOnNode(
-                                    managed,
-                                    () -> action.accept(managed.redisNode().admission()));
-                }
-            } catch (IllegalStateException | UncheckedIOException stopped) {
-                continue; // health reports the node, and a later round finds it restarted
-            }
-        }
+        OwnNodes.forEach(nodes, node -> action.accept(node.admission()));
     }
 }

@@ -126,7 +126,7 @@ final class TwinSearch {
 
     private List<ClusterNodesEntry> viewOf(Address node) {
         try {
-            return ClusterNodesEntry.parseAll(
+            return NodeReport.parseView(
                     node, access.require(node, "CLUSTER", "NODES").text());
         } catch (IOException unreachable) {
             complete = false;

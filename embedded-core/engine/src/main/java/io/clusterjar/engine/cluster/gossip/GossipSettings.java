@@ -24,7 +24,7 @@ public interface GossipSettings {
     /** {@code cluster-link-sendbuf-limit} in bytes; 0 is no limit. */
     long linkSendBufferLimitBytes();
 
-    /** {@code cluster-announce-ip}, or empty. */
+    /** {@code cluster-announce-ip}, or else the address of an edge machine, or empty. */
     String announcedIp();
 
     /** {@code tls-cluster}, which makes the TLS port the primary port in packets. */

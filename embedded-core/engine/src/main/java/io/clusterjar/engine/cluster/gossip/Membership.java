@@ -172,6 +172,18 @@ public final class Membership {
         refreshMyself();
     }
 
+    /** Lists nodes of the same machine at the IP address that this node announces, if it announces one. */
+    public void listAtAnnouncedIp(List<String> ids) {
+        refreshMyself();
+        for (String id : ids) {
+            KnownNode node = state.lookup(id);
+            if (node != null && !announcedIp.isEmpty() && !node.ip().isEmpty() && !announcedIp.equals(node.ip())) {
+                node.updateAddress(announcedIp, node.port(), node.tlsPort(), node.busPort());
+                state.defer(ClusterTodo.SAVE);
+            }
+        }
+    }
+
     private void refreshMyself() {
         KnownNode myself = state.myself();
         myself.ports(settings.announcedPort(), settings.announcedTlsPort(), settings.announcedBusPort());

@@ -1,0 +1,180 @@
+package io.clusterjar.edge.internal.cluster;
+
+import io.clusterjar.edge.internal.monitor.Reason;
+import io.clusterjar.edge.internal.monitor.ReasonCode;
+import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.MachineLink;
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.election.Presence;
+import io.clusterjar.internal.deployment.Server;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which address a machine announces: the entry of the peers at which its own nodes answer. Neither {@code bind}
+ * nor the interfaces identify that address, because a host can have several, or be behind NAT. Loopback is never
+ * announced, and {@code cluster-announce-ip} takes precedence. Used by one thread at a time.
+ */
+final class OwnAddress {
+    private final ClusterSettings settings;
+    private final List<Server> nodes;
+    private final NodeAccess access;
+    /** Null in a deployment that the machines of a test share. */
+    private final @Nullable MachineLink link;
+
+    private final boolean isConfigured;
+    private final boolean bindsOneIp;
+    private @Nullable Address announced;
+    private boolean announcedIsOnThisHost;
+    private @Nullable Reason problem;
+    private boolean mayJoin;
+
+    OwnAddress(ClusterSettings settings, List<Server> nodes, NodeAccess access) {
+        this.settings = settings;
+        this.nodes = nodes;
+        this.access = access;
+        ServerConfig config = nodes.get(0).managedNode().definition().config();
+        String configured = config.text(ConfigKey.CLUSTER_ANNOUNCE_IP);
+        link = config.machineLink();
+        isConfigured = !configured.isEmpty();
+        bindsOneIp = configured.equals(config.text(ConfigKey.BIND));
+        mayJoin = link == null;
+    }
+
+    /**
+     * Looks for this machine, and announces the result. Call this before its nodes are admitted.
+     *
+     * @param observed where the last observation has found this machine, or null
+     */
+    void update(@Nullable Address observed) throws InterruptedException {
+        if (link == null) {
+            return;
+        }
+        List<Presence> own = OwnNodes.presences(nodes);
+        List<MissingPeer> unresolved = new ArrayList<>();
+        Set<Address> peers = settings.resolve(access, unresolved);
+        List<Address> entries = peers.stream()
+                .filter(peer -> peer.port() == nodes.get(0).clientAddress().port())
+                .toList();
+        Address loopback =
+                entries.stream().filter(Hosts::isLoopback).findFirst().orElse(null);
+        Address found = bindsOneIp && loopback == null ? null : search(entries, own);
+        boolean isUsable = found != null && (isConfigured || !Hosts.isLoopback(found));
+
+        problem = null;
+        if (!isUsable && loopback != null && !own.isEmpty() && hasOtherHost(peers)) {
+            problem = onLoopback(loopback);
+        } else if (isUsable || bindsOneIp || (unresolved.isEmpty() && !hasOtherHost(peers))) {
+            mayJoin = true;
+        } else if (found != null && !mayJoin) { // whether loopback will do depends on those names
+            problem = ReasonCode.MACHINE_MISSING.because(Planner.FOUNDING_WAITS + MissingPeer.describe(unresolved));
+        }
+        boolean isStarting = own.stream().anyMatch(node -> node.state() != Presence.State.ADMITTED);
+        mayJoin |= isStarting; // only a node that knows others waits for its admission
+
+        Address before = announced;
+        if (!isConfigured) {
+            choose(found != null ? found : search(formerAddresses(observed, own), own));
+            link.announce(announced == null ? "" : Hosts.asAnnounced(announced));
+        }
+        if (isStarting || !Objects.equals(before, announced)) {
+            List<String> ids = own.stream().map(Presence::id).toList();
+            OwnNodes.forEach(nodes, node -> node.listAtAnnouncedIp(ids));
+        }
+    }
+
+    /** Keeps the last address while nothing answers, unless the host has lost it. Peers then use the source address. */
+    private void choose(@Nullable Address found) {
+        if (found == null) {
+            if (announced != null && announcedIsOnThisHost && !Hosts.isOnThisHost(announced)) {
+                announced = null;
+            }
+        } else if (!Hosts.isLoopback(found) && !found.equals(announced)) {
+            announced = found;
+            announcedIsOnThisHost = Hosts.isOnThisHost(found);
+        }
+    }
+
+    /** Returns the addresses that serve while the peers are outdated, or their names do not resolve. */
+    private List<Address> formerAddresses(@Nullable Address observed, List<Presence> own) {
+        int port = nodes.get(0).clientAddress().port();
+        Stream<Address> homes = own.stream()
+                .map(Presence::home)
+                .filter(home -> home != null && home.contains(":"))
+                .map(home -> new Address(home.replaceAll("^\\[|]?:\\d*$", ""), port));
+        return Stream.concat(Stream.ofNullable(observed), homes)
+                .distinct()
+                .filter(address -> !Hosts.isLoopback(address) && Hosts.isOnThisHost(address))
+                .toList();
+    }
+
+    /** Asks the likeliest candidates first, because a machine that is down costs a timeout. */
+    private @Nullable Address search(List<Address> candidates, List<Presence> own) {
+        if (announced != null && candidates.contains(announced) && answersAt(announced, own)) {
+            return announced;
+        }
+        return candidates.stream()
+                .filter(candidate -> !candidate.equals(announced))
+                .sorted(Comparator.comparing((Address each) -> !Hosts.isOnThisHost(each))
+                        .thenComparing(Hosts::isLoopback))
+                .filter(candidate -> answersAt(candidate, own))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private boolean answersAt(Address machine, List<Presence> own) {
+        for (int index = 0; index < nodes.size(); index++) {
+            if (nodes.get(index).isRunning()) {
+                try {
+                    Presence answer = TwinSearch.read(access, machine.withPort(machine.port() + index));
+                    return own.stream().anyMatch(node -> node.runId().equals(answer.runId()));
+                } catch (IOException unreachable) {
+                    return false; // the observation reports the cause
+                }
+            }
+        }
+        return false;
+    }
+
+    static boolean hasOtherHost(Collection<Address> machines) {
+        return !machines.stream().allMatch(Hosts::isOnThisHost);
+    }
+
+    private Reason onLoopback(Address entry) {
+        String ip = Hosts.asAnnounced(entry);
+        String cause = ", which the machines on other hosts cannot reach. ";
+        for (Address peer : settings.peers()) {
+            if (!Hosts.isIp(peer) && access.resolve(peer.host()).addresses().contains(entry.host())) {
+                return ReasonCode.MISCONFIGURED.because("the peer " + peer.host() + " resolves to " + ip + cause
+                        + "Map that name only to this machine's network address in the hosts file and restart,"
+                        + " or use addresses instead of names");
+            }
+        }
+        return ReasonCode.MISCONFIGURED.because(
+                "the peers list " + ip + cause + "List this machine's network address instead");
+    }
+
+    /**
+     * Returns false while this machine must not show the others that it is ready. They would found a site in which it
+     * claims no slots, or the wrong ones.
+     */
+    boolean mayJoin() {
+        return mayJoin;
+    }
+
+    /** Returns what is wrong with the addresses of the site, or null. A site that exists is joined in any case. */
+    @Nullable
+    Reason check(Observation seen, Map<Address, Server> local) {
+        mayJoin |= seen.isFounded();
+        return link == null || problem != null ? problem : AddressProblems.find(seen, local, access);
+    }
+}

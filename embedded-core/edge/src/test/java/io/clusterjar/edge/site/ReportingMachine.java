@@ -1,0 +1,53 @@
+package io.clusterjar.edge.site;
+
+import io.clusterjar.edge.EdgeHealth;
+import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.EdgeRedisBuilder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A machine that prints its health. The arguments are the directory, {@code bind}, the peers, and then
+ * {@code cluster-announce-ip} and the TLS directory, which can be empty.
+ */
+final class ReportingMachine {
+    static final String HEALTH = "health: ";
+    static final String CLEAN = "ready [] []";
+
+    private static String printed = "";
+
+    private ReportingMachine() {}
+
+    public static void main(String[] args) throws IOException {
+        EdgeRedisBuilder options = EdgeRedis.builder(Path.of(args[0]))
+                .bind(args[1])
+                .port(WritingApplication.PORT)
+                .password(WritingApplication.PASSWORD)
+                .peers(args[2].split(",", -1))
+                .replicas(2)
+                .confirmReplies(true)
+                .config("cluster-node-timeout", "1500");
+        if (!args[3].isEmpty()) {
+            options.config("cluster-announce-ip", args[3]);
+        }
+        if (!args[4].isEmpty()) {
+            options.tls(Path.of(args[4]));
+        }
+        EdgeRedis edge = options.start();
+        var unused = Executors.newSingleThreadScheduledExecutor()
+                .scheduleWithFixedDelay(() -> print(edge.health()), 0, 50, TimeUnit.MILLISECONDS);
+        if (System.in.read() < 0) { // the test has ended
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private static void print(EdgeHealth health) {
+        String text = (health.isReady() ? "ready " : "not ready ") + health.reasonCodes() + " " + health.reasons();
+        if (!text.equals(printed)) {
+            printed = text;
+            System.out.println(HEALTH + text);
+        }
+    }
+}
