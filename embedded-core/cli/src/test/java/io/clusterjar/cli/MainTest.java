@@ -86,6 +86,7 @@ class MainTest {
             up --port 0 --masters 1001              | --masters=1001 is not within 1 to 1000
             up --port 0 --standalone --masters 2    | remove --masters
             up --port 0 --sentinels 5               | --sentinels requires --sentinel
+            up --port 0 --sentinel-config hz=20     | --sentinel-config requires --sentinel
             up --port 0 --node-timeout soon         | invalid --node-timeout: "soon" is not a duration
             up --port 0 --standalone --node-timeout 1s | --node-timeout does not apply to a standalone deployment
             up --port 0 --masters 500 --replicas 2  | --masters=500 with --replicas=2 each makes 1500 nodes

@@ -8,8 +8,10 @@ import io.clusterjar.cli.support.DurationConverter;
 import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.frameworks.DeploymentMode;
 import io.clusterjar.frameworks.FailoverArguments;
+import io.clusterjar.frameworks.RedisParameters;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +79,13 @@ public final class DeploymentOptions extends CommonOptions {
             order = 18,
             description = "The same for the sentinels (default: 26379, or free ports with --port 0).")
     private int sentinelPort = DEFAULT_SENTINEL_PORT;
+
+    @Option(
+            names = "--sentinel-config",
+            paramLabel = "NAME=VALUE",
+            order = 19,
+            description = "Set a sentinel.conf option or parameter on every sentinel; repeatable.")
+    private List<String> sentinelConfig = new ArrayList<>();
 
     @Option(
             names = "--seed",
@@ -168,6 +177,8 @@ public final class DeploymentOptions extends CommonOptions {
         return switch (name) {
             case "port" -> portOr(DEFAULT_PORT);
             case "sentinelPort" -> sentinelPortOr(DEFAULT_SENTINEL_PORT);
+            case "sentinelConfig" ->
+                sentinelConfig.isEmpty() ? null : RedisParameters.parse("--sentinel-config", sentinelConfig, true);
             case "managedFailover" ->
                 managedFailover == null ? null : new FailoverArguments(managedFailover, oldConnections);
             default -> super.valueOf(name, option);
@@ -198,6 +209,7 @@ public final class DeploymentOptions extends CommonOptions {
                         DEDICATED_OPTIONS.containsKey(name),
                         "--config=" + name + "=" + value + " is not supported; use " + DEDICATED_OPTIONS.get(name)));
         super.checkCombination();
+        requireSentinelFor("--sentinel-config");
         reject(
                 twemproxy != null && (standalone || isGiven("--masters") || sentinel != null || predixy != null),
                 "--twemproxy takes the masters from its file; remove --masters, --standalone, --sentinel and --predixy");

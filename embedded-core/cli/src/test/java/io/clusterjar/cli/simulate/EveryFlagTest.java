@@ -46,7 +46,7 @@ class EveryFlagTest {
 
     private static List<String> prerequisitesOf(String flag) {
         return switch (flag) {
-            case "--sentinels", "--sentinel-port" -> List.of("--sentinel");
+            case "--sentinels", "--sentinel-port", "--sentinel-config" -> List.of("--sentinel");
             case "--managed-failover" -> List.of("--standalone", "--replicas=1");
             case "--old-connections" -> List.of("--standalone", "--replicas=1", "--managed-failover=1s");
             default -> List.of();
@@ -56,7 +56,7 @@ class EveryFlagTest {
     private String valueOf(OptionSpec option) {
         Class<?> type = option.auxiliaryTypes()[0];
         return switch (option.longestName()) {
-            case "--config" -> "hz=20";
+            case "--config", "--sentinel-config" -> "hz=20";
             case "--old-connections" -> "close-on-write";
             case "--modules" -> "json";
             case "--server-version" -> "valkey-9.1";
