@@ -134,6 +134,11 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      *       {@code bind} does not include.
      * </ul>
      *
+     * <p>Servers start with a listener on 127.0.0.1, even if {@code bind} lacks it. In real time, they also listen on
+     * the other addresses of this machine that {@code bind} lists beyond loopback, and a wildcard covers all of its
+     * addresses. The machine's addresses, and the names in {@code bind} and the announced hosts, are looked up once, at
+     * the start.
+     *
      * <p>Announced addresses are reported when the start returns. Peers that must connect to an address on which the
      * node does not listen learn it within seconds.
      *

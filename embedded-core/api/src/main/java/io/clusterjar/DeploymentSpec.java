@@ -23,6 +23,7 @@ import io.clusterjar.internal.settings.AnnouncedAddresses;
 import io.clusterjar.internal.settings.CertificateCopies;
 import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.EngineOptions;
+import io.clusterjar.internal.settings.MachineAddresses;
 import io.clusterjar.internal.settings.RedisServerSpecs;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.internal.settings.StartChecks;
@@ -229,6 +230,8 @@ public final class DeploymentSpec {
             if (copies != null) {
                 resolved = resolved.with(copies::resolve);
             }
+            resolved = MachineAddresses.applyTo(
+                    resolved, sentinels == null ? "" : sentinels.shape().option("announce-ip"));
             RedisDeployment deployment = start(
                     resolved,
                     formation(),
@@ -318,6 +321,7 @@ public final class DeploymentSpec {
             prepare(resolved, runtime);
             Launcher launcher = Launcher.start(resolved, runtime, formation);
             try {
+                MachineAddresses.warnOfMissingListeners(launcher);
                 RedisDeployment deployment = newDeployment(launcher, tls);
                 deployment.start(managed);
                 return deployment;
@@ -340,6 +344,7 @@ public final class DeploymentSpec {
             resolved.clock().applyTo(runtime.time());
             if (runtime instanceof RealTimeRuntime realTime) {
                 StartChecks.warnOfDroppedDirectives(resolved);
+                realTime.useLocalHosts(resolved.definitions().get(0).config().localHosts());
                 if (resolved.production()) {
                     realTime.useInProduction();
                     StartChecks.resolveBindNames(resolved, realTime.names());
@@ -347,7 +352,7 @@ public final class DeploymentSpec {
             }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
                 StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
-                AnnouncedAddresses.check(shape, launch, sentinels);
+                AnnouncedAddresses.check(shape, resolved, sentinels);
             }
         } catch (RuntimeException e) {
             runtime.close();

@@ -171,8 +171,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * {@code masteruser} and {@code masterauth}. With {@code auth-pass} alone they use the default user. They
      * authenticate to each other with {@code sentinel-user} and {@code sentinel-pass}.
      *
-     * <p>With {@code resolve-hostnames} and {@code announce-hostnames}, sentinels report the initial master under its
-     * {@code replica-announce-ip}, if it listens there.
+     * <p>Sentinels report the initial master under its {@code replica-announce-ip}, if it listens there and that is not
+     * a loopback IP address. A host name also needs {@code resolve-hostnames} and {@code announce-hostnames}.
      *
      * <p>{@code sentinel-pass} defaults to the sentinels' {@code requirepass}. The other options are:
      *

@@ -168,6 +168,8 @@ public final class JournalEntry {
         }
         return deployment.nodes().stream()
                 .filter(node -> redirect.pointsTo(node.address())
+                        || redirect.pointsTo(
+                                node.managedNode().addresses().announced().toString())
                         || deployment.internal().views().isViewAddress(node.server(), redirect))
                 .findFirst();
     }

@@ -3,6 +3,7 @@ package io.clusterjar;
 import io.clusterjar.engine.client.EvalArgs;
 import io.clusterjar.engine.client.JavaReplyDecoder;
 import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.RespValue;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.InternalCalls;
@@ -195,7 +196,8 @@ public final class LocalClient implements AutoCloseable {
         @Override
         public @Nullable ClusterNode nodeAt(String host, int port, ClusterNode from) {
             return deployment.nodes().stream()
-                    .filter(node -> Redirect.pointsTo(host, port, node.address()))
+                    .filter(node -> Redirect.pointsTo(host, port, node.address())
+                            || node.managedNode().addresses().announced().equals(new Address(host, port)))
                     .findFirst()
                     .orElse(null);
         }

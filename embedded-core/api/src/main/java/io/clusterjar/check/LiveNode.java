@@ -48,6 +48,11 @@ record LiveNode(String name, RedisNode node, NodeInspector inspector, boolean is
         return node.view();
     }
 
+    private boolean isAt(Address address) {
+        return node.address().equals(address)
+                || (node.inspector().config().localHosts().contains(address.host()) && node.listensAt(address));
+    }
+
     /** Returns true if this is the current process and run state of a node that is not down. */
     boolean describes(ManagedNode managedNode) {
         return node == managedNode.redisNode() && isRunning == isActive(managedNode);
@@ -69,7 +74,7 @@ record LiveNode(String name, RedisNode node, NodeInspector inspector, boolean is
 
     static @Nullable LiveNode findByAddress(List<LiveNode> all, @Nullable Address address) {
         for (LiveNode liveNode : all) {
-            if (liveNode.node().address().equals(address)) {
+            if (address != null && liveNode.isAt(address)) {
                 return liveNode;
             }
         }

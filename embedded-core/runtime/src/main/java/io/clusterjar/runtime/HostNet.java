@@ -246,14 +246,29 @@ final class HostNet implements Net {
         if (listener.plane != StreamPlane.CLIENT || listener.sockets.isEmpty()) {
             return; // without sockets, a view uses the nodes' own addresses
         }
-        Address known = view.translate(listener.address);
-        int port = known.equals(listener.address) ? 0 : known.port();
-        ServerSocketChannel bound = runtime.ports().bind(listener.address.withPort(port), false);
+        ServerSocketChannel bound = bindFor(view, listener.address);
         Address ownAddress = listener.address.withPort(bound.socket().getLocalPort());
         listener.sockets.add(new SocketListener(
                 runtime.network(), host, ownAddress, bound, view.endpoint(), view, listener.plane, listener.acceptor));
         view.addMapping(listener.address, ownAddress);
         runtime.registry().alias(ownAddress, listener.registered);
+    }
+
+    /** Binds the view's port. On a local host it prefers the one on loopback, which is the one that the API reports. */
+    private ServerSocketChannel bindFor(ViewPorts view, Address at) {
+        Address known = view.translate(at);
+        if (!known.equals(at)) {
+            return runtime.ports().bind(at.withPort(known.port()), false);
+        }
+        int onLoopback = view.translate(new Address(DEFAULT_HOST, at.port())).port();
+        if (onLoopback == at.port() || !runtime.registry().isLocalHost(at.host())) {
+            return runtime.ports().bind(at.withPort(0), false);
+        }
+        try {
+            return runtime.ports().bind(at.withPort(onLoopback), false);
+        } catch (UncheckedIOException e) { // the port is in use; any other cause fails the second attempt too
+            return runtime.ports().bind(at.withPort(0), false);
+        }
     }
 
     void closeFor(ViewPorts view) {

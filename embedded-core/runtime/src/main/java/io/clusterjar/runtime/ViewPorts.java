@@ -64,18 +64,29 @@ public final class ViewPorts implements AutoCloseable, AddressMapper {
 
     @Override
     public Address translate(Address node) {
-        return addresses.getOrDefault(node.connectable(), node);
+        if (!runtime.registry().isLocalHost(node.host())) {
+            return addresses.getOrDefault(node.connectable(), node);
+        }
+        Address mapped = addresses.get(asBound(node));
+        return mapped == null ? node : node.withPort(mapped.port());
     }
 
     @Override
     public Address translateBack(Address mapped) {
-        Address viewAddress = mapped.connectable();
+        Address viewAddress = asBound(mapped);
         for (Map.Entry<Address, Address> node : addresses.entrySet()) {
             if (node.getValue().equals(viewAddress)) {
-                return node.getKey();
+                return runtime.registry().isLocalHost(mapped.host())
+                        ? mapped.withPort(node.getKey().port())
+                        : node.getKey();
             }
         }
         return mapped;
+    }
+
+    /** Returns an address in the form of {@link #addresses}, which has the hosts that the listeners are bound to. */
+    private Address asBound(Address address) {
+        return new Address(runtime.registry().boundHostOf(address), address.port()).connectable();
     }
 
     /** Assigns and reserves a port for a stopped node that will listen at {@code node}. Called at a safepoint. */

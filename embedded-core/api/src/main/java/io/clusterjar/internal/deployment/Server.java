@@ -92,6 +92,11 @@ public final class Server {
         return bound.isWildcard() ? bound.connectable() : bound;
     }
 
+    /** Returns the host under which a master lists this replica, if that is a local host. Otherwise returns its own. */
+    public String announcedHost() {
+        return managedNode.addresses().announced().host();
+    }
+
     public String address() {
         return clientAddress().toString();
     }

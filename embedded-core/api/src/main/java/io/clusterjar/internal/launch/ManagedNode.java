@@ -69,7 +69,7 @@ public final class ManagedNode {
         this.index = index;
         this.version = new NodeVersion(definition);
         this.disk = new FaultyDisk(disk);
-        this.addresses = new NodeAddresses(definition.address());
+        this.addresses = new NodeAddresses(definition.address(), definition.announcedLocalHost());
     }
 
     /** Returns the zero-based index in the deployment. */

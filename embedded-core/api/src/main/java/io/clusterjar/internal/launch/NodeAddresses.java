@@ -14,13 +14,23 @@ public final class NodeAddresses {
     /** The addresses that the node has left since the last reset. */
     private volatile List<Address> formerAddresses = List.of();
 
-    NodeAddresses(Address initial) {
+    /** The local host that the node announces and listens on, or null. */
+    private final @Nullable String announcedHost;
+
+    NodeAddresses(Address initial, @Nullable String announcedHost) {
+        this.announcedHost = announcedHost;
         startAddress = initial;
         address = initial;
     }
 
     Address current() {
         return address;
+    }
+
+    /** Returns the address that the node's replicas must use, because they report it to their clients. */
+    public Address announced() {
+        Address now = address;
+        return announcedHost == null ? now : new Address(announcedHost, now.port());
     }
 
     /** Sets the port of a node that has never been launched. Port 0 selects a free port. */
@@ -62,7 +72,8 @@ public final class NodeAddresses {
     /** Sets the address of the next start. The node must be down. Port 0 selects a free port. */
     public void moveTo(Address next) {
         if (!wasAt(address)) {
-            formerAddresses = Stream.concat(formerAddresses.stream(), Stream.of(address.connectable()))
+            formerAddresses = Stream.concat(formerAddresses.stream(), Stream.of(address.connectable(), announced()))
+                    .distinct()
                     .toList();
         }
         startAddress = next;

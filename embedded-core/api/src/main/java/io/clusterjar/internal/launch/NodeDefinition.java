@@ -100,6 +100,13 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
                 kind, name, config, new Address(ClientListeners.ownHost(config), address.port()), factory);
     }
 
+    /** Returns the announced host if it is one of the machine's and {@code bind} covers it, or else null. */
+    @Nullable
+    String announcedLocalHost() {
+        String host = config.text(config.announcedHostKey());
+        return config.localHosts().contains(host) && ClientListeners.isBoundTo(config, address, host) ? host : null;
+    }
+
     NodeDefinition with(ServerConfig other) {
         return new NodeDefinition(kind, name, other, address, factory);
     }

@@ -77,10 +77,7 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
     public void form(List<ManagedNode> managedNodes) {
         List<ManagedNode> masters = managedNodes.subList(0, names.size());
         for (int i = 0; i < nodes(); i++) {
-            managedNodes
-                    .get(i)
-                    .replicateFrom(
-                            i < names.size() ? null : masters.get(groupOf(i)).address());
+            managedNodes.get(i).replicateFrom(i < names.size() ? null : reported(masters.get(groupOf(i))));
         }
         configureSentinels(managedNodes, masters, List.of());
     }
@@ -120,7 +117,17 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
                 && !announced.isEmpty()
                 && !InstanceAddress.isLiteral(announced);
         String byName = announced + " " + master.address().port();
-        return usesName && discovered(master, announced).equals(byName) ? byName : hostAndPort(master.address());
+        return usesName && discovered(master, announced).equals(byName) ? byName : hostAndPort(reported(master));
+    }
+
+    /** Returns the master's announced address, unless that has a name which the sentinels do not resolve. */
+    private Address reported(ManagedNode master) {
+        Address announced = master.addresses().announced();
+        return resolves(announced.host()) ? announced : master.address();
+    }
+
+    private boolean resolves(String host) {
+        return InstanceAddress.isLiteral(host) || option("resolve-hostnames").equalsIgnoreCase("yes");
     }
 
     private static String hostAndPort(Address address) {
@@ -129,10 +136,9 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
 
     /** Returns the address under which sentinels would discover a server that announces the given host. */
     private String discovered(ManagedNode server, String announced) {
-        boolean resolves = InstanceAddress.isLiteral(announced)
-                || option("resolve-hostnames").equalsIgnoreCase("yes");
         Address address = server.address();
-        String host = ClientListeners.hostForPeers(server.definition().config(), address, resolves ? announced : "");
+        String host = ClientListeners.hostForPeers(
+                server.definition().config(), address, resolves(announced) ? announced : "");
         return hostAndPort(new Address(host, address.port()));
     }
 
@@ -193,7 +199,7 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
             masters.add(groupMaster);
             for (int node : group(i)) {
                 ManagedNode managedNode = managedNodes.get(node);
-                managedNode.replicateFrom(managedNode == groupMaster ? null : groupMaster.address());
+                managedNode.replicateFrom(managedNode == groupMaster ? null : reported(groupMaster));
             }
         }
         configureSentinels(managedNodes, masters, newestEpochs(managedNodes));
@@ -236,14 +242,19 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
             }
         }
         if (newest != null) {
-            InstanceAddress address = newest.currentAddress();
-            String masterAddress = new Address(address.ip(), address.port()).toString();
             for (int node : group(number)) {
-                if (node < roles.size() && roles.get(node).address().equals(masterAddress)) {
+                if (node < roles.size() && isAt(roles.get(node), newest.currentAddress())) {
                     return node;
                 }
             }
         }
         return -1;
+    }
+
+    /** A role holds the loopback address. The host that its node announced may have left the machine since. */
+    private static boolean isAt(SavedRole role, InstanceAddress address) {
+        return role.address().equals(new Address(address.ip(), address.port()).toString())
+                || (!new Address(address.hostname(), address.port()).isLoopback()
+                        && role.address().endsWith(":" + address.port()));
     }
 }

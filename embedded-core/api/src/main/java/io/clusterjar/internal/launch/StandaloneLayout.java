@@ -31,13 +31,16 @@ public record StandaloneLayout(int masters, int replicas) implements DeploymentL
     public void form(List<ManagedNode> nodes) {
         for (int i = 0; i < nodes.size(); i++) {
             nodes.get(i)
-                    .replicateFrom(i < masters ? null : nodes.get(groupOf(i)).address());
+                    .replicateFrom(
+                            i < masters
+                                    ? null
+                                    : nodes.get(groupOf(i)).addresses().announced());
         }
     }
 
     @Override
     public void join(List<ManagedNode> present, ManagedNode added, @Nullable ManagedNode master) {
-        added.replicateFrom(master == null ? null : master.address());
+        added.replicateFrom(master == null ? null : master.addresses().announced());
     }
 
     /** Returns the index of the initial master of the node at {@code index}. */
@@ -135,7 +138,7 @@ public record StandaloneLayout(int masters, int replicas) implements DeploymentL
             if (groupOf(i) == groupOf(index)
                     && roles.get(i).master() == null
                     && !roles.get(i).down()) {
-                return nodes.get(i).address();
+                return nodes.get(i).addresses().announced();
             }
         }
         return null;
@@ -151,12 +154,12 @@ public record StandaloneLayout(int masters, int replicas) implements DeploymentL
         String name = role.master();
         for (ManagedNode node : nodes) {
             if (node.name().equals(name)) {
-                return node.address();
+                return node.addresses().announced();
             }
         }
         int colon = name == null ? -1 : name.lastIndexOf(':');
         return name == null || colon < 0
-                ? primary.address() // the node is new or was replaced, or its master no longer exists
+                ? primary.addresses().announced() // the node is new or was replaced, or its master no longer exists
                 : new Address(name.substring(0, colon), Integer.parseInt(name.substring(colon + 1)));
     }
 }

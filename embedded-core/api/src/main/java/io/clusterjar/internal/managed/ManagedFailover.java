@@ -187,7 +187,7 @@ public final class ManagedFailover {
     /** Points all other nodes to the master: now if they are available, and in any case when they restart. */
     private void reconfigureReplicas() {
         ManagedNode master = group.master();
-        Address address = master.address().connectable();
+        Address address = master.addresses().announced().connectable();
         boolean masterServes =
                 health.passes(master) && master.redisNode().view().isMaster();
         for (ManagedNode node : launcher.nodes()) {

@@ -24,9 +24,10 @@ public final class AnnouncedAddresses {
     public static void check(ClusterLayout shape, LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
         if (shape.nodes() > 1) {
             checkNodes(launch.name(), launch.definitions().get(0));
+            checkClosedBus(launch);
         }
         if (sentinels != null) {
-            checkSentinels(launch.name(), sentinels);
+            checkSentinels(launch, sentinels);
         }
     }
 
@@ -38,13 +39,31 @@ public final class AnnouncedAddresses {
                 warn(deployment, port.setting(config) + " is shared by all nodes, so " + port.effectIfShared());
             }
         }
-        ConfigKey host =
-                config.flag(ConfigKey.CLUSTER_ENABLED) ? ConfigKey.CLUSTER_ANNOUNCE_IP : ConfigKey.REPLICA_ANNOUNCE_IP;
+        ConfigKey host = config.announcedHostKey();
         checkHost(deployment, node, host.configName(), config.text(host));
     }
 
+    /** Logs a warning if cluster nodes with a wildcard announce another machine, which cannot forward a closed bus. */
+    private static void checkClosedBus(LaunchSpec launch) {
+        NodeDefinition node = launch.definitions().get(0);
+        ServerConfig config = node.config();
+        String host = config.text(ConfigKey.CLUSTER_ANNOUNCE_IP);
+        if (config.localHosts().isKnown()
+                && config.flag(ConfigKey.CLUSTER_ENABLED)
+                && !launch.openBus()
+                && !host.isEmpty()
+                && ClientListeners.bindsWildcard(config)
+                && !ClientListeners.isBoundTo(config, node.address(), host)) {
+            warn(
+                    launch.name(),
+                    "cluster-announce-ip=" + host + " is not an address of this machine that bind covers, so the"
+                            + " nodes cannot reach each other and cannot fail over");
+        }
+    }
+
     /** Logs a warning for each announced address at which the sentinels cannot reach each other. */
-    private static void checkSentinels(String deployment, SentinelGroupSpec sentinels) {
+    private static void checkSentinels(LaunchSpec launch, SentinelGroupSpec sentinels) {
+        String deployment = launch.name();
         if (sentinels.ports().size() < 2) {
             return;
         }
@@ -56,7 +75,7 @@ public final class AnnouncedAddresses {
         }
         checkHost(
                 deployment,
-                sentinels.definitions(false).get(0),
+                launch.definitions().get(sentinels.shape().nodes()),
                 "announce-ip",
                 sentinels.shape().option("announce-ip"));
     }

@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.SentinelNode;
+import io.clusterjar.access.Handles;
 import io.clusterjar.control.action.Advance;
 import io.clusterjar.control.action.Shard;
 import io.clusterjar.control.action.Wait;
@@ -206,10 +207,11 @@ final class ManualFailover {
 
     /** Runs a command whose arguments are strings or parts of the replica's {@link Address}. */
     private void execute(ClusterNode node, Object... arguments) {
-        Map<Object, String> values =
-                Map.of(Address.HOST, replica.host(), Address.PORT, Integer.toString(replica.port()));
-        Map<Object, Object> java = Map.of(
-                Address.HOST, Code.of("$.host()", replica), Address.PORT, Code.of("String.valueOf($.port())", replica));
+        String host = Handles.server(replica).announcedHost();
+        Code hostCode = host.equals(replica.host()) ? Code.of("$.host()", replica) : Code.of("$", host);
+        Map<Object, String> values = Map.of(Address.HOST, host, Address.PORT, Integer.toString(replica.port()));
+        Map<Object, Object> java =
+                Map.of(Address.HOST, hostCode, Address.PORT, Code.of("String.valueOf($.port())", replica));
         node.execute(Stream.of(arguments)
                 .map(word -> values.getOrDefault(word, word.toString()))
                 .toArray(String[]::new));

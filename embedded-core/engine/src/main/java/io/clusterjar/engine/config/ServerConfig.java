@@ -1,5 +1,6 @@
 package io.clusterjar.engine.config;
 
+import io.clusterjar.engine.port.net.LocalHosts;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.engine.util.Glob;
@@ -72,6 +73,7 @@ public final class ServerConfig {
     private int siteCopies;
     private boolean confirmsReplies;
     private String loopbackBind = "";
+    private LocalHosts localHosts = LocalHosts.NONE;
     private @Nullable QueueLimits outboxLimits;
     private boolean changedProfile;
     private int changeIndex; // index of the parameter being changed, for the error reply
@@ -107,6 +109,7 @@ public final class ServerConfig {
         siteCopies = other.siteCopies;
         confirmsReplies = other.confirmsReplies;
         loopbackBind = other.loopbackBind;
+        localHosts = other.localHosts;
         outboxLimits = other.outboxLimits;
         changedProfile = other.changedProfile;
         imported = other.imported;
@@ -194,6 +197,7 @@ public final class ServerConfig {
         converted.siteCopies = siteCopies;
         converted.confirmsReplies = confirmsReplies;
         converted.loopbackBind = loopbackBind;
+        converted.localHosts = localHosts;
         converted.outboxLimits = outboxLimits;
         return converted;
     }
@@ -280,6 +284,20 @@ public final class ServerConfig {
 
     public String loopbackBind() {
         return loopbackBind;
+    }
+
+    /** Records the hosts of the machine that a test deployment runs on. A node cannot look them up. */
+    public void localHosts(LocalHosts hosts) {
+        localHosts = hosts;
+    }
+
+    public LocalHosts localHosts() {
+        return localHosts;
+    }
+
+    /** Returns the parameter with which a node of this mode announces its host. */
+    public ConfigKey announcedHostKey() {
+        return flag(ConfigKey.CLUSTER_ENABLED) ? ConfigKey.CLUSTER_ANNOUNCE_IP : ConfigKey.REPLICA_ANNOUNCE_IP;
     }
 
     /** Makes the master of an edge machine hold each reply until a majority of the copies has confirmed it. */

@@ -154,9 +154,10 @@ public final class ClientListeners implements ConfigListener {
         if (!BindAddress.covers(interfaces, initialAddress.host())) {
             return requested.equals(initialAddress.connectable()); // the constructor replaces such a setting
         }
+        List<String> covering = config.localHosts().covering(host);
         return interfaces.stream()
-                .anyMatch(at ->
-                        at.isWildcard() ? requested.isLoopback() : at.host().equals(requested.host()));
+                .anyMatch(at -> covering.contains(at.host())
+                        || (at.isWildcard() ? requested.isLoopback() : at.host().equals(requested.host())));
     }
 
     /** Returns true if {@code bind} includes all addresses of this machine. */

@@ -481,7 +481,7 @@ final class MasterLink implements StreamHandler {
         }
 
         request(Step.OPTION, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
-        String ip = owner.config().text(ConfigKey.REPLICA_ANNOUNCE_IP);
+        String ip = announcedHost();
         if (!ip.isEmpty()) {
             request(Step.OPTION, "REPLCONF", "ip-address", ip);
         }
@@ -496,6 +496,17 @@ final class MasterLink implements StreamHandler {
         if (sendsVersion) {
             request(Step.LAST_OPTION, "REPLCONF", "version", profile.version());
         }
+    }
+
+    /**
+     * Returns the host that the master must list, or an empty string for the source address. In a test cluster, a link
+     * to a local host has a loopback source, where a real server's link has that host.
+     */
+    private String announcedHost() {
+        ServerConfig config = owner.config();
+        String host = config.text(config.announcedHostKey());
+        String configured = config.text(ConfigKey.REPLICA_ANNOUNCE_IP);
+        return configured.isEmpty() && config.localHosts().contains(host) ? host : configured;
     }
 
     private int announcedPort() {

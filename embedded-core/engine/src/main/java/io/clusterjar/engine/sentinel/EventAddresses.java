@@ -1,6 +1,7 @@
 package io.clusterjar.engine.sentinel;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.LocalHosts;
 import io.clusterjar.engine.sentinel.monitor.InstanceAddress;
 import java.util.function.UnaryOperator;
 
@@ -8,11 +9,12 @@ import java.util.function.UnaryOperator;
 final class EventAddresses {
     private EventAddresses() {}
 
-    static String translate(String message, UnaryOperator<Address> mapping) {
+    static String translate(String message, LocalHosts names, UnaryOperator<Address> mapping) {
         String[] tokens = message.split(" ", -1);
         boolean changed = false;
         for (int i = 0; i + 1 < tokens.length; i++) {
-            if (tokens[i + 1].matches("[0-9]{1,5}") && InstanceAddress.isLiteral(tokens[i])) {
+            if (tokens[i + 1].matches("[0-9]{1,5}")
+                    && (InstanceAddress.isLiteral(tokens[i]) || names.contains(tokens[i]))) {
                 int port = Integer.parseInt(tokens[i + 1]);
                 if (port <= Address.MAX_PORT) {
                     Address original = new Address(tokens[i], port);

@@ -208,7 +208,8 @@ public final class SentinelServer implements CommandServer {
         commands.pubSub()
                 .publish(
                         Bytes.latin1(type),
-                        client -> Bytes.latin1(EventAddresses.translate(message, client::translate)));
+                        client -> Bytes.latin1(
+                                EventAddresses.translate(message, config.localHosts(), client::translate)));
     }
 
     /** Runs the timer with a random period, so that sentinels that start together do not stay in lockstep. */

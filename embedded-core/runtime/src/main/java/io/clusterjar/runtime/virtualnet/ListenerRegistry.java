@@ -1,6 +1,7 @@
 package io.clusterjar.runtime.virtualnet;
 
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.port.net.LocalHosts;
 import io.clusterjar.engine.port.net.Net;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,12 @@ public final class ListenerRegistry {
 
     private final Map<Address, Entry> entries = new ConcurrentHashMap<>();
     private final Map<Address, Supplier<Address>> routes = new ConcurrentHashMap<>();
+    private volatile LocalHosts localHosts = LocalHosts.NONE;
+
+    /** Sets the hosts that lead to the listeners which cover them. Called before the first listener opens. */
+    public void setLocalHosts(LocalHosts hosts) {
+        localHosts = hosts;
+    }
 
     /** Registers a listener, or returns null if the address is in use. */
     public synchronized @Nullable Entry open(Address at, StreamOwner owner, Net.StreamAcceptor acceptor) {
@@ -57,6 +64,9 @@ public final class ListenerRegistry {
     /** Returns the open or closed listener at an address, or null if there has never been one. */
     public @Nullable Entry find(Address at) {
         Entry entry = entries.get(canonical(at));
+        if (localHosts.contains(at.host())) {
+            return entry != null && entry.isOpen() ? entry : findCovering(at);
+        }
         if (entry != null && entry.isOpen()
                 || !at.host().startsWith("127.") && !at.host().equals("::1")) {
             return entry;
@@ -69,6 +79,29 @@ public final class ListenerRegistry {
             }
         }
         return entry;
+    }
+
+    /** Returns the listener that covers a local host, preferably an open one. Returns null for any other host. */
+    private @Nullable Entry findCovering(Address at) {
+        Entry closed = null;
+        for (String host : localHosts.covering(at.host())) {
+            Entry entry = entries.get(new Address(host, at.port()));
+            if (entry != null && entry.isOpen()) {
+                return entry;
+            }
+            closed = closed == null ? entry : closed;
+        }
+        return closed;
+    }
+
+    /** Returns the bound host of the listener that covers a local host, or else the host of {@code at}. */
+    public String boundHostOf(Address at) {
+        Entry entry = findCovering(at);
+        return entry == null ? at.host() : entry.address.host();
+    }
+
+    public boolean isLocalHost(String host) {
+        return localHosts.contains(host);
     }
 
     /** Returns a closed listener for an unknown address, so that connecting is refused. */
@@ -89,6 +122,7 @@ public final class ListenerRegistry {
     public boolean isKnown(Address at) {
         return routes.containsKey(canonical(at))
                 || entries.containsKey(canonical(at))
+                || findCovering(at) != null
                 || (at.isLoopback()
                         && WILDCARD_HOSTS.stream().anyMatch(host -> entries.containsKey(new Address(host, at.port()))));
     }
