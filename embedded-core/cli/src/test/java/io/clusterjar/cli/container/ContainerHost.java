@@ -96,15 +96,28 @@ final class ContainerHost implements AutoCloseable {
     /** Repeats a command until its output meets the condition, and returns that output. */
     String await(String server, int port, String command, Predicate<String> condition)
             throws IOException, InterruptedException {
+        return poll(command + " at port " + port, () -> call(server, port, command), condition);
+    }
+
+    /** Waits until a process of the host has printed the text. */
+    void awaitLog(String text) throws IOException, InterruptedException {
+        poll("the text " + text, this::log, output -> output.contains(text));
+    }
+
+    private interface Source {
+        String read() throws IOException, InterruptedException;
+    }
+
+    private String poll(String subject, Source source, Predicate<String> condition)
+            throws IOException, InterruptedException {
         long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        String output = call(server, port, command);
+        String output = source.read();
         while (!condition.test(output)) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError(
-                        "Timed out on " + command + " at port " + port + ", which replies: " + output + "\n" + log());
+                throw new AssertionError("Timed out waiting for " + subject + ": " + output + "\n" + log());
             }
             Thread.sleep(POLL_MS);
-            output = call(server, port, command);
+            output = source.read();
         }
         return output;
     }

@@ -55,6 +55,7 @@ class ContainerRecipesTest {
                 arguments.addAll(List.of("--sentinel-config", "failover-timeout=" + 2 * TIMEOUT_MS));
             }
             host.start(ContainerHost.java(Main.class, arguments));
+            host.awaitLog("redis-cli"); // up prints a command to connect when it is ready
 
             follow(host, recipe);
 
