@@ -172,7 +172,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * authenticate to each other with {@code sentinel-user} and {@code sentinel-pass}.
      *
      * <p>Sentinels report the initial master under its {@code replica-announce-ip}, if it listens there and that is not
-     * a loopback IP address. A host name also needs {@code resolve-hostnames} and {@code announce-hostnames}.
+     * a loopback IP address. A host name also needs {@code resolve-hostnames} and {@code announce-hostnames}. If
+     * protected mode would refuse every client at the announced IP address, they report 127.0.0.1.
      *
      * <p>{@code sentinel-pass} defaults to the sentinels' {@code requirepass}. The other options are:
      *

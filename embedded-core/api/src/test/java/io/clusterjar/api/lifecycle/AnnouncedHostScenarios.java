@@ -115,6 +115,7 @@ final class AnnouncedHostScenarios {
         all.put("only the listed hosts", AnnouncedHostScenarios::onlyListedHosts);
         all.put("bind of another machine", AnnouncedHostScenarios::bindOfAnotherMachine);
         all.put("port in use on the host", AnnouncedHostScenarios::portInUse);
+        all.put("protected host", AnnouncedHostScenarios::protectedHost);
         all.put("unreachable host", () -> unreachable(new Layout(ALL, ELSEWHERE)));
         all.put("host that bind does not cover", () -> unreachable(new Layout(LOOPBACK, HOST)));
         all.put("IPv6 host with the IPv4 wildcard", () -> unreachable(new Layout(ALL, HOST_V6)));
@@ -166,6 +167,20 @@ final class AnnouncedHostScenarios {
                     .hasSize(2);
             redis.reset();
             failOver(redis, layout.host);
+        }
+    }
+
+    /** Protected mode refuses every client at the host, unless there is a password. */
+    private static void protectedHost() {
+        EmbeddedSentinelBuilder builder =
+                EmbeddedSentinel.builder().replicas(1).config("bind", ALL).config("replica-announce-ip", HOST);
+        assertThat(firstMasterHost(builder)).isEqualTo(LOOPBACK);
+        assertThat(firstMasterHost(builder.password("secret"))).isEqualTo(HOST);
+    }
+
+    private static Object firstMasterHost(EmbeddedSentinelBuilder builder) {
+        try (EmbeddedSentinel redis = builder.start()) {
+            return ((List<?>) redis.sentinel(0).execute("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")).get(0);
         }
     }
 
