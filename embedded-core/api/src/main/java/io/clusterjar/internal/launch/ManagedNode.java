@@ -69,7 +69,7 @@ public final class ManagedNode {
         this.index = index;
         this.version = new NodeVersion(definition);
         this.disk = new FaultyDisk(disk);
-        this.addresses = new NodeAddresses(definition.address(), definition.announcedLocalHost());
+        this.addresses = new NodeAddresses(definition.address());
     }
 
     /** Returns the zero-based index in the deployment. */
@@ -328,11 +328,15 @@ public final class ManagedNode {
         current = new Incarnation(newHost, newInstance, newMonitor);
         clock.attach(newHost.clock());
 
-        redisInstance = newInstance instanceof RedisInstance redis ? redis : null;
+        redisInstance = newInstance instanceof RedisInstance launched ? launched : null;
 
         failure = null;
         lastExit = null;
-        addresses.onLaunched(newInstance.address());
+        Address bound = newInstance.address();
+        String host = definition().announcedLocalHost();
+        RedisInstance redis = redisInstance;
+        addresses.onLaunched(
+                bound, host != null && redis != null && redis.listensAt(new Address(host, bound.port())) ? host : null);
         state = State.RUNNING;
         if (loadHeld) {
             setLoadHeld(true);

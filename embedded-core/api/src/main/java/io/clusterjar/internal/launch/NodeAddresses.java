@@ -15,10 +15,9 @@ public final class NodeAddresses {
     private volatile List<Address> formerAddresses = List.of();
 
     /** The local host that the node announces and listens on, or null. */
-    private final @Nullable String announcedHost;
+    private volatile @Nullable String announcedHost;
 
-    NodeAddresses(Address initial, @Nullable String announcedHost) {
-        this.announcedHost = announcedHost;
+    NodeAddresses(Address initial) {
         startAddress = initial;
         address = initial;
     }
@@ -39,7 +38,8 @@ public final class NodeAddresses {
     }
 
     /** Records the address that a new incarnation has bound. */
-    void onLaunched(Address bound) {
+    void onLaunched(Address bound, @Nullable String newAnnouncedHost) {
+        announcedHost = newAnnouncedHost;
         startAddress = bound;
         address = bound;
     }

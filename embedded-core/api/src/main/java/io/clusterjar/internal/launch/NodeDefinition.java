@@ -1,6 +1,7 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.config.CommandRename;
+import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.node.NodePorts;
@@ -100,11 +101,25 @@ public record NodeDefinition(Kind kind, String name, ServerConfig config, Addres
                 kind, name, config, new Address(ClientListeners.ownHost(config), address.port()), factory);
     }
 
-    /** Returns the announced host if it is one of the machine's and {@code bind} covers it, or else null. */
+    /**
+     * Returns the announced host if it is one of the machine's and {@code bind} covers it, or else null. Outside a
+     * cluster, it also returns null if no client could use that host.
+     */
     @Nullable
     String announcedLocalHost() {
         String host = config.text(config.announcedHostKey());
-        return config.localHosts().contains(host) && ClientListeners.isBoundTo(config, address, host) ? host : null;
+        boolean isUsable = config.flag(ConfigKey.CLUSTER_ENABLED) || !isProtectedAt(host);
+        return isUsable && config.localHosts().contains(host) && ClientListeners.isBoundTo(config, address, host)
+                ? host
+                : null;
+    }
+
+    /** Returns true if protected mode refuses the clients that connect to this host of the machine. */
+    public boolean isProtectedAt(String host) {
+        return config.localHosts().contains(host)
+                && !config.localHosts().covering(host).contains(LOOPBACK)
+                && config.flag(ConfigKey.PROTECTED_MODE)
+                && config.password().isEmpty();
     }
 
     NodeDefinition with(ServerConfig other) {

@@ -1,7 +1,6 @@
 package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.config.ConfigKey;
-import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.ClientListeners;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.sentinel.SentinelServer;
@@ -121,18 +120,10 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
         return usesName && discovered(master, announced).equals(byName) ? byName : hostAndPort(reported(master));
     }
 
-    /** Returns the master's announced address, unless the sentinels cannot resolve it or no client can use it. */
+    /** Returns the master's announced address, unless that has a name which the sentinels do not resolve. */
     private Address reported(ManagedNode master) {
         Address announced = master.addresses().announced();
-        return resolves(announced.host()) && !isProtected(master.definition().config(), announced.host())
-                ? announced
-                : master.address();
-    }
-
-    private static boolean isProtected(ServerConfig config, String host) {
-        return config.flag(ConfigKey.PROTECTED_MODE)
-                && config.password().isEmpty()
-                && !config.localHosts().covering(host).contains("127.0.0.1");
+        return resolves(announced.host()) ? announced : master.address();
     }
 
     private boolean resolves(String host) {

@@ -87,14 +87,21 @@ public final class AnnouncedAddresses {
             warn(
                     deployment,
                     parameter + "=" + host + " is not an address in bind, so peers and clients that use it"
-                            + " cannot connect unless it forwards the port of every server");
+                            + " cannot connect unless it forwards the port of every server",
+                    "Add it to bind, or remove it");
+        } else if (server.isProtectedAt(host) && ClientListeners.isBoundTo(server.config(), server.address(), host)) {
+            warn(
+                    deployment,
+                    parameter + "=" + host + " is announced, but protected mode refuses every client there",
+                    "Set a password, or protected-mode no");
         }
     }
 
     private static void warn(String deployment, String problem) {
-        LazyLogger.of(AnnouncedAddresses.class)
-                .log(
-                        Level.WARNING,
-                        deployment + ": " + problem + ". Remove it: each server then announces its own address");
+        warn(deployment, problem, "Remove it: each server then announces its own address");
+    }
+
+    private static void warn(String deployment, String problem, String remedy) {
+        LazyLogger.of(AnnouncedAddresses.class).log(Level.WARNING, deployment + ": " + problem + ". " + remedy);
     }
 }

@@ -171,11 +171,21 @@ final class AnnouncedHostScenarios {
     }
 
     /** Protected mode refuses every client at the host, unless there is a password. */
-    private static void protectedHost() {
+    private static void protectedHost() throws Throwable {
         EmbeddedSentinelBuilder builder =
                 EmbeddedSentinel.builder().replicas(1).config("bind", ALL).config("replica-announce-ip", HOST);
-        assertThat(firstMasterHost(builder)).isEqualTo(LOOPBACK);
+        assertThat(warningsOf(() -> assertThat(firstMasterHost(builder)).isEqualTo(LOOPBACK)))
+                .singleElement()
+                .asString()
+                .contains("replica-announce-ip=" + HOST, "protected-mode");
         assertThat(firstMasterHost(builder.password("secret"))).isEqualTo(HOST);
+        try (EmbeddedRedis redis = EmbeddedRedis.builder()
+                .replicas(1)
+                .config("bind", ALL)
+                .config("replica-announce-ip", HOST)
+                .start()) {
+            assertThat(redis.node(1).execute("ROLE")).asString().contains(LOOPBACK);
+        }
     }
 
     private static Object firstMasterHost(EmbeddedSentinelBuilder builder) {
@@ -331,6 +341,16 @@ final class AnnouncedHostScenarios {
                     .singleElement()
                     .asString()
                     .contains("node-1 cannot listen on " + HOST + ":7100");
+
+            Layout layout = new Layout(HOST, HOST);
+            for (DeploymentBuilder<?> builder : List.of(
+                    layout.cluster(), layout.nodes(EmbeddedRedis.builder().replicas(1), "replica-announce-ip"))) {
+                try (RedisDeployment redis = builder.port(other.getLocalPort()).start()) {
+                    assertThat(redis.node(0).execute("INFO", "replication"))
+                            .asString()
+                            .contains("connected_slaves:1");
+                }
+            }
         }
     }
 

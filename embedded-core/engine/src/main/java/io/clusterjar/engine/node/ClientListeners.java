@@ -14,6 +14,7 @@ import io.clusterjar.engine.port.net.Transport;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -185,6 +186,12 @@ public final class ClientListeners implements ConfigListener {
     /** Returns the node's address, with the plaintext port if there is one. */
     public Address address() {
         return address;
+    }
+
+    /** Returns true for a host of the machine whose optional listener was skipped, because its port is in use. */
+    boolean hasSkipped(String host) {
+        return config.localHosts().contains(host)
+                && Collections.disjoint(config.localHosts().covering(host), hosts());
     }
 
     /** Returns the bound hosts in the order of binding. */

@@ -46,7 +46,8 @@ public final class NodeView {
         return candidate.port() != 0
                 && (candidate.port() == config.integer(ConfigKey.PORT)
                         || candidate.port() == config.integer(ConfigKey.TLS_PORT))
-                && ClientListeners.isBoundTo(config, listeners.address(), candidate.host());
+                && ClientListeners.isBoundTo(config, listeners.address(), candidate.host())
+                && !listeners.hasSkipped(candidate.host());
     }
 
     /** Returns the address by which the deployment knows a peer. All its nodes are bound to the same hosts. */
@@ -228,8 +229,9 @@ public final class NodeView {
         ClusterAgent agent = Objects.requireNonNull(cluster, "cluster mode is off");
         int port = hasReplicas ? 0 : config.integer(ConfigKey.CLUSTER_ANNOUNCE_PORT);
         int tlsPort = hasReplicas ? 0 : config.integer(ConfigKey.CLUSTER_ANNOUNCE_TLS_PORT);
-        String host =
-                ClientListeners.hostForPeers(config, listeners.address(), config.text(ConfigKey.CLUSTER_ANNOUNCE_IP));
+        String announced = config.text(ConfigKey.CLUSTER_ANNOUNCE_IP);
+        String host = ClientListeners.hostForPeers(
+                config, listeners.address(), listeners.hasSkipped(announced) ? "" : announced);
         return new ClusterPlan.Member(
                 new NodeIdentity(agent.id(), host),
                 agent.shardId(),
