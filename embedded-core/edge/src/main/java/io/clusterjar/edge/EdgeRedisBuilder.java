@@ -359,7 +359,7 @@ public final class EdgeRedisBuilder {
      * Makes this machine part of a Redis Cluster. Every machine gets the same peers, including itself, each as {@code
      * host:port} with the {@link #port(int)} of that machine. A machine runs {@code 1 + replicas} nodes on consecutive
      * ports, and their cluster bus on the ports 10000 above. Unless {@code cluster-announce-ip} is set, it announces
-     * the peer at which it reaches its own nodes.
+     * its address among the peers.
      *
      * <p>{@link #start()} does not wait for the other machines. The cluster forms once all of them are reachable.
      * {@code cluster-node-timeout} defaults to 5 seconds, and replica migration is off.

@@ -55,7 +55,9 @@ class SiteAddressesTest {
             IPV4 | SECOND H    | name    | H         | '' | false
             IPV6 | ::          | address | H         | '' | false
             NAT  | 0.0.0.0     | address | H         | '' | false
+            IPV4 | H SECOND    | name    | SECOND    | '' | false
             IPV4 | 0.0.0.0     | name    | 127.0.1.1 | H  | false
+            IPV4 | 0.0.0.0     | name    | 127.0.1.1 | '' | false
             """)
     void shouldRedirectToReachableAddressesThroughRestartsAndAFailover(
             Network network, String bind, String peers, String ownName, String announced, boolean tls)
@@ -146,9 +148,8 @@ class SiteAddressesTest {
     @ParameterizedTest(name = "bind {0}, own name {1}, announces {2}")
     @CsvSource(delimiter = '|', textBlock = """
             NAME    | 127.0.1.1 | ''        | 0 | m1 resolves to 127.0.1.1   | hosts file
-            0.0.0.0 | 127.0.1.1 | ''        | 0 | m1 resolves to 127.0.1.1   | hosts file
             H       | 127.0.1.1 | ''        | 0 | m1 resolves to 127.0.1.1   | hosts file
-            0.0.0.0 | SECOND    | ''        | 1 | announces 192.168.50.1     | hosts file
+            0.0.0.0 | H         | SECOND    | 1 | announces 192.168.50.1     | cluster-announce-ip
             0.0.0.0 | H         | 127.0.0.1 | 1 | announces 127.0.0.1        | cluster-announce-ip
             """)
     void shouldNameTheCauseAndFormOnlyOnceItIsCorrected(
@@ -185,6 +186,21 @@ class SiteAddressesTest {
             awaitRefusalToForm(faulty, "does not answer at any address of the peers", "its own published ports");
 
             faulty.namespace.run(NFT, "delete table ip own");
+            awaitCleanSite();
+        });
+    }
+
+    @Test
+    void shouldNameTheBusPortsWhileTheyAreClosed() throws Throwable {
+        site.build(Network.IPV4, false);
+        Machine faulty = machines.get(0);
+        faulty.namespace.run(
+                NFT, "table ip bus { chain in { type filter hook input priority 0; tcp dport 16379-16381 reject; }; }");
+        run(() -> {
+            startAll();
+            Poll.until("health names the ports", () -> faulty.health.contains("open the bus ports"));
+
+            faulty.namespace.run(NFT, "delete table ip bus");
             awaitCleanSite();
         });
     }
@@ -251,8 +267,7 @@ class SiteAddressesTest {
 
     /** Requires right addresses from every node as soon as health is clean. */
     private void awaitCleanSite() throws Exception {
-        Poll.until("health is clean", () -> machines.stream()
-                .allMatch(machine -> machine.health.equals(ReportingMachine.CLEAN)));
+        Poll.until("health is clean", () -> machines.stream().allMatch(SiteAddressesTest::isHealthy));
         for (Machine machine : machines) {
             for (int port = PORT; port <= PORT + 2; port++) {
                 assertThat(listsOnlyCurrentAddresses(machine, port))
@@ -261,6 +276,13 @@ class SiteAddressesTest {
             }
         }
         useSite(machines);
+    }
+
+    /** A name on loopback remains the only reason of a machine that its peers reach elsewhere. */
+    private static boolean isHealthy(Machine machine) {
+        return machine.ownName.startsWith("127.") && machine.announced.isEmpty()
+                ? machine.health.startsWith(machine.expand("ready [MISCONFIGURED] [the peer NAME resolves to 127."))
+                : machine.health.equals(ReportingMachine.CLEAN);
     }
 
     private boolean listsOnlyCurrentAddresses(Machine machine, int port) {

@@ -153,8 +153,9 @@ final class ClusterDriver {
         }
         listener.onMissing(seen.missing());
         Map<Address, Server> local = findOwnNodes(seen);
-        Reason misaddressed = address.check(seen, local);
-        Plan plan = plan(seen, local, misaddressed);
+        Reason obstacle = address.check(seen, local);
+        Plan plan = plan(seen, local, obstacle);
+        Reason misaddressed = obstacle != null ? obstacle : address.warning();
         listener.onAddresses(Objects.equals(misaddressed, plan.pending()) ? null : misaddressed);
         Reason failure = execute(plan, seen, local);
         Reason delay = local.isEmpty() ? null : resizes.runRound(seen, plan, own);
@@ -178,9 +179,9 @@ final class ClusterDriver {
     }
 
     /** A wrong address prevents the founding of a site, but not the repairs of one that exists. */
-    private Plan plan(Observation seen, Map<Address, Server> local, @Nullable Reason misaddressed) {
-        if (misaddressed != null && (local.isEmpty() || !seen.isFounded())) {
-            return Plan.waiting(misaddressed);
+    private Plan plan(Observation seen, Map<Address, Server> local, @Nullable Reason obstacle) {
+        if (obstacle != null && (local.isEmpty() || !seen.isFounded())) {
+            return Plan.waiting(obstacle);
         }
         return local.isEmpty()
                 ? Plan.waiting(ServiceProblems.ownAbsence(seen, nodes.stream().anyMatch(Server::isRunning)))

@@ -1,17 +1,21 @@
 package io.clusterjar.edge.internal.cluster;
 
+import io.clusterjar.edge.internal.monitor.MachineStatus;
 import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.MachineLink;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.MachineRequests;
 import io.clusterjar.engine.site.election.Presence;
+import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.Server;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which address a machine announces: the entry of the peers at which its own nodes answer. Neither {@code bind}
- * nor the interfaces identify that address, because a host can have several, or be behind NAT. Loopback is never
- * announced, and {@code cluster-announce-ip} takes precedence. Used by one thread at a time.
+ * nor the interfaces identify that address, because a host can have several, or be behind NAT. If its name resolves
+ * differently on the other machines, their answer counts. Loopback is never announced, and {@code cluster-announce-ip}
+ * takes precedence. Used by one thread at a time.
  */
 final class OwnAddress {
     private final ClusterSettings settings;
@@ -35,7 +40,11 @@ final class OwnAddress {
     private final boolean bindsOneIp;
     private @Nullable Address announced;
     private boolean announcedIsOnThisHost;
-    private @Nullable Reason problem;
+    /** The entry of this machine that another one has listed too. */
+    private @Nullable Address confirmed;
+
+    private @Nullable Reason obstacle;
+    private @Nullable Reason warning;
     private boolean mayJoin;
 
     OwnAddress(ClusterSettings settings, List<Server> nodes, NodeAccess access) {
@@ -68,27 +77,73 @@ final class OwnAddress {
         Address loopback =
                 entries.stream().filter(Hosts::isLoopback).findFirst().orElse(null);
         Address found = bindsOneIp && loopback == null ? null : search(entries, own);
-        boolean isUsable = found != null && (isConfigured || !Hosts.isLoopback(found));
+        Address reached = found == null || isConfigured ? found : askOthers(found, peers, own);
 
-        problem = null;
-        if (!isUsable && loopback != null && !own.isEmpty() && hasOtherHost(peers)) {
-            problem = onLoopback(loopback);
-        } else if (isUsable || bindsOneIp || (unresolved.isEmpty() && !hasOtherHost(peers))) {
+        boolean isOnLoopback = loopback != null && !isUsable(found) && !own.isEmpty() && hasOtherHost(peers);
+        warning = loopback != null && isOnLoopback ? onLoopback(loopback) : null;
+        obstacle = null;
+        if (isOnLoopback && !isUsable(reached)) {
+            obstacle = warning;
+        } else if (isUsable(reached) || bindsOneIp || (unresolved.isEmpty() && !hasOtherHost(peers))) {
             mayJoin = true;
         } else if (found != null && !mayJoin) { // whether loopback will do depends on those names
-            problem = ReasonCode.MACHINE_MISSING.because(Planner.FOUNDING_WAITS + MissingPeer.describe(unresolved));
+            obstacle = ReasonCode.MACHINE_MISSING.because(Planner.FOUNDING_WAITS + MissingPeer.describe(unresolved));
         }
         boolean isStarting = own.stream().anyMatch(node -> node.state() != Presence.State.ADMITTED);
         mayJoin |= isStarting; // only a node that knows others waits for its admission
 
         Address before = announced;
         if (!isConfigured) {
-            choose(found != null ? found : search(formerAddresses(observed, own), own));
+            choose(reached != null ? reached : search(formerAddresses(observed, own), own));
             link.announce(announced == null ? "" : Hosts.asAnnounced(announced));
         }
         if (isStarting || !Objects.equals(before, announced)) {
             List<String> ids = own.stream().map(Presence::id).toList();
             OwnNodes.forEach(nodes, node -> node.listAtAnnouncedIp(ids));
+        }
+    }
+
+    private boolean isUsable(@Nullable Address address) {
+        return address != null && (isConfigured || !Hosts.isLoopback(address));
+    }
+
+    /** Returns {@code found} if another machine lists it too, or else the address at which they list this one. */
+    private Address askOthers(Address found, Set<Address> peers, List<Presence> own) {
+        if (found.equals(confirmed)) {
+            return found;
+        }
+        Set<Address> candidates = new LinkedHashSet<>();
+        for (Address peer : peers) {
+            if (!peer.equals(found) && !Hosts.isLoopback(peer)) {
+                List<Address> listed = peersOf(peer);
+                if (!Hosts.isLoopback(found) && listed.contains(found)) {
+                    confirmed = found;
+                    return found;
+                }
+                candidates.addAll(listed);
+            }
+        }
+        if (candidates.isEmpty() && announced != null && !peers.contains(announced)) {
+            candidates.add(announced); // no other machine answers, so their last answer still counts
+        }
+        candidates.removeIf(each -> each.port() != found.port() || peers.contains(each) || Hosts.isLoopback(each));
+        return Objects.requireNonNullElse(search(List.copyOf(candidates), own), found);
+    }
+
+    /** Returns the resolved peers of another machine, or none if it is down, starting or too old to report them. */
+    private List<Address> peersOf(Address machine) {
+        try {
+            Reply reply = access.require(machine, "REPLCONF", MachineRequests.OPTION, MachineRequests.STATUS);
+            return MachineStatus.parse(
+                            reply.elements().stream().map(Reply::readableText).toList())
+                    .peers()
+                    .stream()
+                    .limit(ClusterSettings.MAX_MACHINES)
+                    .map(ClusterSettings::parse)
+                    .filter(Hosts::isIp)
+                    .toList();
+        } catch (IOException | IllegalArgumentException unavailable) {
+            return List.of(); // the observation reports that machine
         }
     }
 
@@ -171,10 +226,16 @@ final class OwnAddress {
         return mayJoin;
     }
 
-    /** Returns what is wrong with the addresses of the site, or null. A site that exists is joined in any case. */
+    /** Returns a reason while the machine's own name resolves to loopback, also if the others reach it elsewhere. */
+    @Nullable
+    Reason warning() {
+        return warning;
+    }
+
+    /** Returns an address with which the site cannot work, or null. A site that exists is joined in any case. */
     @Nullable
     Reason check(Observation seen, Map<Address, Server> local) {
         mayJoin |= seen.isFounded();
-        return link == null || problem != null ? problem : AddressProblems.find(seen, local, access);
+        return link == null || obstacle != null ? obstacle : AddressProblems.find(seen, local, access);
     }
 }

@@ -91,7 +91,12 @@ final class Planner {
         if (!seen.isComplete()) {
             return Plan.waitingForPeers("slots without a master wait for all peers: ", seen);
         }
-        return Plan.settling(allKnowEachOther(seen) ? claims(seen, unassigned) : List.of(), "slots have no master yet");
+        return allKnowEachOther(seen)
+                ? Plan.settling(claims(seen, unassigned), "slots have no master yet")
+                : Plan.settling(
+                        List.of(),
+                        "slots have no master yet, because the nodes have not met. If this lasts, open the bus ports"
+                                + " (client port + 10000) between all machines");
     }
 
     /** Gives a new ID to a member whose disk has returned from the time when it was free. It then counts as lost. */

@@ -26,10 +26,13 @@ final class ServiceProblems {
         ReasonCode code = seen.missing().stream().anyMatch(ServiceProblems::isLoading)
                 ? ReasonCode.SETTLING
                 : ReasonCode.MISCONFIGURED;
+        boolean hasRemedy = running
+                && code == ReasonCode.MISCONFIGURED
+                && seen.missing().stream().noneMatch(peer -> peer.cause() == MissingPeer.Cause.UNRESOLVED);
         return (running ? code : ReasonCode.NODE_STOPPED)
                 .because("this machine does not answer at any address of the peers"
                         + (seen.isComplete() ? "" : ": " + MissingPeer.describe(seen.missing()))
-                        + (running && code == ReasonCode.MISCONFIGURED ? ABSENCE_REMEDY : ""));
+                        + (hasRemedy ? ABSENCE_REMEDY : ""));
     }
 
     /** A node that loads its data is missing for the planner, but nobody needs to start it. */
