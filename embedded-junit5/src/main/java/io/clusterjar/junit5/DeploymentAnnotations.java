@@ -1,6 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.Loggers;
 import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -86,7 +87,7 @@ final class DeploymentAnnotations {
         for (Annotation annotation : found) {
             String message = text(annotation) + " has no effect on " + lifeCycleMethod
                     + "; move it to a test method or the test class";
-            System.getLogger("io.clusterjar.junit5").log(Level.WARNING, message);
+            Loggers.of("io.clusterjar.junit5").log(Level.WARNING, message);
             if (annotation instanceof RedisChaos) {
                 context.getStore(NAMESPACE).put(RedisChaos.class, message);
             }

@@ -2,6 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.frameworks.DefaultRecording;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.Loggers;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.AnnotatedElement;
 import java.util.HashSet;
@@ -44,7 +45,7 @@ final class SpringWarning implements ExtensionContext.Store.CloseableResource, A
                     .map(holder -> ofTopLevelClass(test).update(test, failed, spring, holder))
                     .orElse(List.of());
         } catch (RuntimeException | LinkageError e) { // An unknown version of Spring must not fail the test.
-            System.getLogger(LOGGER).log(Level.DEBUG, "Cannot check whether Spring uses the deployment", e);
+            Loggers.of(LOGGER).log(Level.DEBUG, "Cannot check whether Spring uses the deployment", e);
             return List.of();
         }
     }
@@ -106,7 +107,7 @@ final class SpringWarning implements ExtensionContext.Store.CloseableResource, A
         try {
             unconnected.warn(LOGGER, message);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            System.getLogger(LOGGER).log(Level.WARNING, message, e);
+            Loggers.of(LOGGER).log(Level.WARNING, message, e);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.clusterjar.spring;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.ConnectionInfo;
 import io.clusterjar.frameworks.DeploymentMode;
+import io.clusterjar.frameworks.Loggers;
 import io.clusterjar.frameworks.SeedAddress;
 import java.lang.System.Logger.Level;
 
@@ -28,6 +29,6 @@ final class AddressLog {
         if (deployment.usesTls()) {
             line.append("; TLS with CA certificate ").append(deployment.tls().caCertificate());
         }
-        System.getLogger("io.clusterjar.spring").log(Level.INFO, line.toString());
+        Loggers.of("io.clusterjar.spring").log(Level.INFO, line.toString());
     }
 }

@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.frameworks.Loggers;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import org.springframework.core.Ordered;
@@ -38,7 +39,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
                 if (CleanupSettings.of(test).isExclusive()) {
                     throw new IllegalStateException(message);
                 }
-                System.getLogger("io.clusterjar.spring").log(Level.WARNING, message);
+                Loggers.of("io.clusterjar.spring").log(Level.WARNING, message);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.frameworks.Loggers;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ final class EdgeEventRelay implements ApplicationListener<ApplicationContextEven
                     listener.accept(event);
                 }
             } catch (RuntimeException e) {
-                System.getLogger("io.clusterjar.spring").log(Level.WARNING, "A listener failed on " + event, e);
+                Loggers.of("io.clusterjar.spring").log(Level.WARNING, "A listener failed on " + event, e);
             }
         }
     }

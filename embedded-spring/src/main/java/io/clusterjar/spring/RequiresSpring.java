@@ -1,5 +1,6 @@
 package io.clusterjar.spring;
 
+import io.clusterjar.frameworks.Loggers;
 import java.lang.System.Logger.Level;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -60,7 +61,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 
         private void warnOnce(String message) {
             if (!warned.getAndSet(true)) {
-                System.getLogger("io.clusterjar.spring").log(Level.WARNING, message);
+                Loggers.of("io.clusterjar.spring").log(Level.WARNING, message);
             }
         }
 

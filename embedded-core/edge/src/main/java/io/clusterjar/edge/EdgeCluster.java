@@ -2,6 +2,7 @@ package io.clusterjar.edge;
 
 import io.clusterjar.edge.internal.cluster.ClusterMember;
 import io.clusterjar.edge.internal.monitor.OutboxCount;
+import io.clusterjar.engine.util.LazyLogger;
 import java.lang.System.Logger.Level;
 import java.util.Objects;
 
@@ -32,7 +33,7 @@ public final class EdgeCluster {
                 ClusterMember.remove(Objects.requireNonNull(member, "member").settings(), peer);
         String warning = OutboxCount.removalWarning(events);
         if (!warning.isEmpty()) {
-            System.getLogger("io.clusterjar.edge").log(Level.WARNING, "Removed the machine " + peer + ". " + warning);
+            LazyLogger.of("io.clusterjar.edge").log(Level.WARNING, "Removed the machine " + peer + ". " + warning);
         }
     }
 

@@ -1,14 +1,19 @@
 package io.clusterjar.engine.util;
 
 import java.util.ResourceBundle;
+import java.util.ServiceConfigurationError;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A logger that is looked up on first use. Initialising logging takes longer than starting a cluster, and a healthy
  * cluster logs nothing.
+ *
+ * <p>A failure of the user's logging set-up does not reach the caller. It is reported once on standard error.
  */
 public final class LazyLogger implements System.Logger {
     private final String name;
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
     private volatile System.@Nullable Logger logger;
 
     private LazyLogger(String name) {
@@ -19,7 +24,7 @@ public final class LazyLogger implements System.Logger {
         return of(owner.getName());
     }
 
-    public static System.Logger of(String name) {
+    public static LazyLogger of(String name) {
         return new LazyLogger(name);
     }
 
@@ -37,18 +42,68 @@ public final class LazyLogger implements System.Logger {
         return name;
     }
 
+    /** Returns true if the records go to {@code java.util.logging}. */
+    public boolean usesJdkLogging() {
+        try {
+            return "java.logging".equals(logger().getClass().getModule().getName());
+        } catch (Exception | LinkageError | ServiceConfigurationError e) {
+            onFailure(e);
+            return false;
+        }
+    }
+
     @Override
     public boolean isLoggable(Level level) {
-        return logger().isLoggable(level);
+        try {
+            return logger().isLoggable(level);
+        } catch (Exception | LinkageError | ServiceConfigurationError e) {
+            onFailure(e);
+            return false;
+        }
     }
 
     @Override
     public void log(Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable thrown) {
-        logger().log(level, bundle, message, thrown);
+        try {
+            logger().log(level, bundle, message, thrown);
+        } catch (Exception | LinkageError | ServiceConfigurationError e) {
+            onFailure(e);
+        }
     }
 
     @Override
     public void log(Level level, @Nullable ResourceBundle bundle, String format, Object @Nullable ... values) {
-        logger().log(level, bundle, format, values);
+        try {
+            logger().log(level, bundle, format, values);
+        } catch (Exception | LinkageError | ServiceConfigurationError e) {
+            onFailure(e);
+        }
+    }
+
+    private void onFailure(Throwable failure) {
+        if (!CommonFailure.IS_REPORTED && !hasFailed.getAndSet(true)) {
+            report(failure);
+        }
+    }
+
+    private static void report(Throwable failure) {
+        System.err.println("clusterjar: logging has failed, so log messages are lost. The servers keep running."
+                + " Correct the logging set-up of this JVM:");
+        failure.printStackTrace(System.err);
+    }
+
+    /** Reports a failure that affects all loggers. The JVM initialises this class once, so it is reported once. */
+    private static final class CommonFailure {
+        static final boolean IS_REPORTED = reportIfAnyLoggerFails();
+
+        private static boolean reportIfAnyLoggerFails() {
+            try {
+                System.getLogger("io.clusterjar").log(Level.WARNING, "A log message was lost; see standard error");
+                return false;
+            } catch (Throwable e) { // an error here would make this class unusable
+                report(e);
+                return true;
+            }
+        }
     }
 }

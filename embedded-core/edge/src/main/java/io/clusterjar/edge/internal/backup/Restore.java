@@ -5,6 +5,7 @@ import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.data.RdbFiles;
 import io.clusterjar.runtime.os.ConfigFiles;
 import io.clusterjar.runtime.os.FileDisk;
@@ -149,7 +150,7 @@ public final class Restore {
     }
 
     private static void log(Level level, String text) {
-        System.getLogger("io.clusterjar.edge").log(level, text);
+        LazyLogger.of("io.clusterjar.edge").log(level, text);
     }
 
     /**

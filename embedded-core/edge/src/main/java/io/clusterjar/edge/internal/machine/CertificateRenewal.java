@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.machine;
 import io.clusterjar.edge.internal.monitor.EdgeThread;
 import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.net.TlsSettings;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.runtime.tls.ContextCache;
 import io.clusterjar.runtime.tls.RenewableContexts.Renewal;
@@ -21,7 +22,7 @@ public final class CertificateRenewal implements AutoCloseable {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Logger log = System.getLogger("io.clusterjar.edge");
+    private final Logger log = LazyLogger.of("io.clusterjar.edge");
     private final String name;
     private final ContextCache contexts;
     private final EdgeThread thread;

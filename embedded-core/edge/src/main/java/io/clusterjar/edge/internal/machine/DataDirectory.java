@@ -8,6 +8,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.DamageCheck;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.runtime.OffHeapDiskFactory;
 import io.clusterjar.runtime.os.FileDisk;
 import java.io.IOException;
@@ -120,7 +121,7 @@ public final class DataDirectory {
     }
 
     private static void warn(MachineSettings settings, String text) {
-        System.getLogger("io.clusterjar.edge").log(Level.WARNING, settings.name() + ": " + text);
+        LazyLogger.of("io.clusterjar.edge").log(Level.WARNING, settings.name() + ": " + text);
     }
 
     private static boolean hasAof(List<String> files, ServerConfig config) {

@@ -3,6 +3,7 @@ package io.clusterjar.edge.internal.machine;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.TlsSettings;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.runtime.tls.TlsContexts;
 import java.lang.System.Logger.Level;
@@ -62,7 +63,7 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
     /** The builder can resolve the configuration several times. */
     private void warnOnce(String message) {
         if (completed == null) {
-            System.getLogger("io.clusterjar.edge").log(Level.WARNING, settings.name() + ": " + message);
+            LazyLogger.of("io.clusterjar.edge").log(Level.WARNING, settings.name() + ": " + message);
         }
     }
 

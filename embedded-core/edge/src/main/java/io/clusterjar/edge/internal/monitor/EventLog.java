@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.engine.util.LazyLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.temporal.ChronoUnit;
@@ -19,9 +20,9 @@ final class EventLog implements Consumer<EdgeEvent> {
     private boolean publishedInfo;
     private boolean publishedWarnings;
 
-    EventLog(Logger log) {
+    EventLog(LazyLogger log) {
         this.log = log;
-        usesJdkLogging = "java.logging".equals(log.getClass().getModule().getName());
+        usesJdkLogging = log.usesJdkLogging();
         if (usesJdkLogging) {
             readConfiguration();
         }

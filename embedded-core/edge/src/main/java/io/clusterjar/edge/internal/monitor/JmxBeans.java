@@ -1,6 +1,8 @@
 package io.clusterjar.edge.internal.monitor;
 
 import io.clusterjar.edge.EdgeHealth;
+import io.clusterjar.engine.util.LazyLogger;
+import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class JmxBeans implements AutoCloseable {
     private static final String DOMAIN = "io.clusterjar.edge";
 
-    private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     private final List<ObjectName> names = new ArrayList<>();
 
     private record Value(String type, String description, Supplier<Object> reader) {}
@@ -45,6 +46,9 @@ public final class JmxBeans implements AutoCloseable {
         } catch (JMException e) {
             beans.close();
             throw new IllegalStateException("Cannot register the MBeans of " + monitor.machine(), e);
+        } catch (RuntimeException | LinkageError e) { // JMX logs through the user's logging set-up, which can throw
+            LazyLogger.of(DOMAIN).log(Level.WARNING, monitor.machine() + ": runs without its MBeans", e);
+            return beans;
         }
     }
 
@@ -63,6 +67,7 @@ public final class JmxBeans implements AutoCloseable {
     }
 
     private void add(String keys, Bean bean) throws JMException {
+        MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         names.add(
                 server.registerMBean(bean, new ObjectName(DOMAIN + ":" + keys)).getObjectName());
     }
@@ -82,7 +87,7 @@ public final class JmxBeans implements AutoCloseable {
         while (!names.isEmpty()) {
             ObjectName name = names.remove(names.size() - 1);
             try {
-                server.unregisterMBean(name);
+                ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
             } catch (InstanceNotFoundException e) {
                 continue; // a management client has unregistered it
             } catch (JMException e) {

@@ -3,12 +3,12 @@ package io.clusterjar.edge.internal.monitor;
 import io.clusterjar.edge.EdgeEvent;
 import io.clusterjar.edge.EdgeHealth;
 import io.clusterjar.engine.util.Causes;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeText;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.tls.LoadedCertificates;
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +80,7 @@ public final class Monitor implements AutoCloseable {
     public Monitor(String machine, List<Consumer<EdgeEvent>> listeners, boolean logsEvents) {
         this.machine = machine;
         closedReport = HealthReport.of(Impact.NOT_LIVE, ReasonCode.SETTLING, machine + " is closed");
-        Logger log = System.getLogger("io.clusterjar.edge");
+        LazyLogger log = LazyLogger.of("io.clusterjar.edge");
         if (logsEvents) {
             queues.add(new EventQueue(machine, liveness, new EventLog(log), log, true));
         }

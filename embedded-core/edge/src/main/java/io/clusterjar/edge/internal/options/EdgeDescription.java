@@ -5,6 +5,7 @@ import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeOption.Kind;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.frameworks.OptionType;
 import io.clusterjar.frameworks.RedisParameters;
 import io.clusterjar.internal.settings.UserFile;
@@ -142,7 +143,7 @@ public final class EdgeDescription {
                         default -> null;
                     };
             if (effect != null) {
-                System.getLogger("io.clusterjar.edge")
+                LazyLogger.of("io.clusterjar.edge")
                         .log(
                                 Level.WARNING,
                                 label + " is empty, so this machine " + effect + ". Give it a value, or leave it out");
