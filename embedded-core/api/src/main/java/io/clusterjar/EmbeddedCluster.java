@@ -189,6 +189,8 @@ public final class EmbeddedCluster extends RedisDeployment {
      *
      * <p>An added master runs the version of the first node, and an added replica that of its master.
      *
+     * <p>In a cluster that was started {@linkplain EmbeddedClusterBuilder#unformed unformed}, the node does not join.
+     *
      * @throws StartFailedException if the node cannot start
      * @throws IllegalStateException if no node is running
      */

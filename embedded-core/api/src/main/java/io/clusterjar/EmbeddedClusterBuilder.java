@@ -75,6 +75,11 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
      * {@code REPLICATE}, and wait with {@link Await#clusterOk}. {@link RedisDeployment#reset} separates the nodes
      * again.
      *
+     * <p>Nodes that are added later do not join, even after you have formed the cluster.
+     * {@link EmbeddedCluster#addMaster()} returns a node without peers, and {@link EmbeddedCluster#addReplica} times
+     * out. To add a node, call {@code addMaster()} and send that node {@code CLUSTER MEET}. For a replica, also send it
+     * {@code CLUSTER REPLICATE} once it knows its master.
+     *
      * <p>This option excludes {@link #masters} and {@link #replicas}; the last call wins.
      *
      * @param nodes 1 to 1000
