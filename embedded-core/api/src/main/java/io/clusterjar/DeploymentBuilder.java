@@ -6,6 +6,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.profile.ServerProfile;
 import io.clusterjar.internal.data.InitialData;
+import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
 import io.clusterjar.internal.settings.ClockSettings;
@@ -173,6 +174,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * {@linkplain RedisDeployment#overriddenDirectives overridden}. {@link #spec()} and the start read the file, and
      * throw {@link IllegalArgumentException} with file, line and cause if it is missing or invalid.
      *
+     * <p>The start logs one warning if the deployment supplies a login, a command name or a TLS setting that the files
+     * need and lack, or if an option replaces one of their users or logins. The test does not check those.
+     *
      * <p>Each version skips the retired directives that its real server skips, such as {@code lua-replicate-commands}.
      * Sentinels skip {@code loadmodule}. The settings of a {@code sentinel.conf} with one master apply to all names
      * that {@link EmbeddedSentinelBuilder#masters} sets.
@@ -200,8 +204,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * Clients log in as {@link RedisDeployment#username()}; {@link #password} selects the user with that password.
      *
      * <p>Replicas and sentinels use {@code masteruser} and {@code masterauth} if you set them, or else the default user
-     * if it may run all commands, or else the added user {@code clusterjar}. A file with {@code requirepass} therefore
-     * needs no {@code masterauth}.
+     * if it may run all commands, or else the added user {@code clusterjar}. Real servers have no such defaults, so the
+     * start logs a warning if a {@link #configFile(Path)} lacks a login that it needs.
      */
     public B aclFile(Path file) {
         settings.aclFile(UserFile.of(Objects.requireNonNull(file, "file")));
@@ -520,16 +524,18 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         }
     }
 
-    LaunchSpec launchSpec(int nodes, boolean clusterMode) {
-        return launchSpec(nodes, clusterMode, resolveSettings(false));
+    LaunchSpec launchSpec(ClusterLayout shape, boolean clusterMode) {
+        return launchSpec(shape, clusterMode, resolveSettings(false));
     }
 
-    LaunchSpec launchSpec(int nodes, boolean clusterMode, NodeSettings.Resolved resolved) {
+    LaunchSpec launchSpec(ClusterLayout shape, boolean clusterMode, NodeSettings.Resolved resolved) {
+        int nodes = shape.nodes();
         ServerConfig config = resolved.config();
         config.set(ConfigKey.CLUSTER_ENABLED, clusterMode);
         resolved.completeForProduction();
         applyPersistenceDefaults(resolved);
         resolved.checkReplication(nodes);
+        resolved.recordUnchecked(shape.replicasPerMaster() > 0);
         if (initialData != null) {
             storage.disks().directory().ifPresent(initialData::requireOutsideNodeDirectories);
         }

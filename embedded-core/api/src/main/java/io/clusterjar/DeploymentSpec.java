@@ -351,6 +351,7 @@ public final class DeploymentSpec {
                 }
             }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
+                StartChecks.warnOfUncheckedSettings(resolved, sentinels);
                 StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
                 AnnouncedAddresses.check(shape, resolved, sentinels);
             }

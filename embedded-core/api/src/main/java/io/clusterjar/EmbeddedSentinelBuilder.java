@@ -15,6 +15,7 @@ import io.clusterjar.internal.settings.ConfigValues;
 import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.internal.settings.SentinelGroupSpec;
 import io.clusterjar.internal.settings.SentinelImport;
+import io.clusterjar.internal.settings.UncheckedSentinelSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A builder for {@link EmbeddedSentinel}. This class is not thread-safe.
@@ -185,7 +187,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      *       {@code announce-hostnames}.
      * </ul>
      *
-     * <p>Sentinels use the command names that {@code rename-command} defines on the nodes.
+     * <p>Sentinels use the command names that {@code rename-command} defines on the nodes. A
+     * {@code sentinel rename-command} in a {@code configFile} can select another name.
      *
      * @throws IllegalArgumentException if the option is unknown or the value is invalid; some values are validated only
      *     at the start
@@ -273,7 +276,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
                     + " sentinels: ports end at " + Address.MAX_PORT);
         }
         ClusterLayout shape = EmbeddedClusterBuilder.shape(names.size(), replicas);
-        LaunchSpec launch = launchSpec(shape.nodes(), false, resolved);
+        LaunchSpec launch = launchSpec(shape, false, resolved);
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < sentinels; i++) {
             ports.add(sentinelPort == 0 ? 0 : sentinelPort + i);
@@ -281,8 +284,13 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         ServerConfig sentinelConfig = resolved.sentinelConfig(sentinelParameters);
         sentinelConfig.imported(sentinelConfig.imported().withOverridden(file.overridden()));
         List<String> lines = new ArrayList<>();
-        names.forEach(name -> lines.addAll(masterLines(name, file, resolved.config())));
-        lines.addAll(globalLines(file, sentinelConfig));
+        UncheckedSentinelSettings unchecked = resolved.uncheckedOfSentinels();
+        names.forEach(name -> lines.addAll(masterLines(name, file, resolved.config(), unchecked)));
+        lines.addAll(globalLines(file, sentinelConfig, unchecked));
+        if (unchecked != null) {
+            unchecked.checkTls(sentinels > 1);
+            sentinelConfig.imported(sentinelConfig.imported().withUnchecked(unchecked.findings()));
+        }
         SentinelGroupSpec plan = new SentinelGroupSpec(
                 new SentinelLayout(names, replicas, quorums, lines), sentinelConfig, ports, runsScripts);
         return new DeploymentSpec(false, shape, launch, plan, engine(), null);
@@ -296,7 +304,11 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /** Returns a master's initial {@code sentinel.conf} lines: options, credentials and renamed commands. */
-    private List<String> masterLines(String master, SentinelImport file, ServerConfig nodeConfig) {
+    private List<String> masterLines(
+            String master,
+            SentinelImport file,
+            ServerConfig nodeConfig,
+            @Nullable UncheckedSentinelSettings unchecked) {
         Map<String, String> all = file.options(master);
         all.putAll(options);
         String password = all.getOrDefault(AUTH_PASS, nodeConfig.decodedText(ConfigKey.MASTERAUTH));
@@ -305,6 +317,9 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         if (password.isEmpty() && !user.isEmpty() && all.containsKey(AUTH_USER)) {
             throw new IllegalArgumentException(
                     "auth-user=" + user + " has no effect without a password: set sentinelConfig(\"auth-pass\", ..)");
+        }
+        if (unchecked != null) {
+            unchecked.checkMaster(file, master, user, password, options.keySet());
         }
         List<String> lines = new ArrayList<>();
         all.forEach((name, value) -> {
@@ -319,6 +334,10 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
             }
         }
         Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (Map.Entry<String, String> rename : file.renames(master).entrySet()) {
+            seen.add(rename.getKey());
+            lines.add("rename-command " + master + " " + quoted(rename.getKey()) + " " + quoted(rename.getValue()));
+        }
         for (CommandRename renaming : nodeConfig.commandRenames()) {
             // A command may be renamed more than once.
             String name = CommandRename.nameOf(renaming.from(), nodeConfig.commandRenames());
@@ -330,7 +349,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /** Returns the initial {@code sentinel.conf} lines that do not belong to a master. */
-    private List<String> globalLines(SentinelImport file, ServerConfig sentinelConfig) {
+    private List<String> globalLines(
+            SentinelImport file, ServerConfig sentinelConfig, @Nullable UncheckedSentinelSettings unchecked) {
         Map<String, String> all = file.globalOptions();
         all.putAll(options);
         // If a file defines the sentinels' users, masteruser and masterauth hold a login that may use all commands.
@@ -338,6 +358,13 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         if (sentinelConfig.imported().password() != null && !password.isEmpty() && !all.containsKey("sentinel-pass")) {
             all.put("sentinel-pass", password);
             all.put("sentinel-user", sentinelConfig.decodedText(ConfigKey.MASTERUSER));
+        }
+        if (unchecked != null && sentinels > 1) {
+            unchecked.checkPeers(
+                    file,
+                    all.getOrDefault("sentinel-user", ""),
+                    all.getOrDefault("sentinel-pass", sentinelConfig.decodedText(ConfigKey.REQUIREPASS)),
+                    options.keySet());
         }
         List<String> lines = new ArrayList<>();
         all.forEach((name, value) -> {

@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -97,12 +96,12 @@ final class AclImport {
         }
         Login own = new Login(ownName, production ? UUID.randomUUID().toString() : sha256(String.join("\n", lines)));
         Login asDefault = password == null ? own : new Login("", password);
-        Login client = selected != null ? selected : defaultUser.hasCommands && defaultUser.hasKeys ? asDefault : own;
+        Login client = selected != null ? selected : defaultUser.mayUseKeys() ? asDefault : own;
         Login replica = null;
         if (!production
                 && config.text(ConfigKey.MASTERUSER).isEmpty()
                 && (masterAuth.isEmpty() || masterAuth.equals(required))) {
-            replica = defaultUser.hasAllCommands ? asDefault : own;
+            replica = defaultUser.hasAllCommands() ? asDefault : own;
             config.set(ConfigKey.MASTERUSER, replica.user());
             config.set(ConfigKey.MASTERAUTH, replica.password());
         }
@@ -128,7 +127,7 @@ final class AclImport {
     private static List<String> openUsers(Map<String, UserRules> users) {
         List<String> open = new ArrayList<>();
         for (Map.Entry<String, UserRules> user : users.entrySet()) {
-            if (user.getValue().enabled && user.getValue().noPassword) {
+            if (user.getValue().isOpen()) {
                 open.add(ConfigSource.readable(user.getKey()));
             }
         }
@@ -181,75 +180,11 @@ final class AclImport {
         return users;
     }
 
-    private static String sha256(String text) {
+    static String sha256(String text) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Bytes.latin1(text)));
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("Every JVM has SHA-256", e);
-        }
-    }
-
-    /** What the rules of a user allow. The nodes validate the rules at the start. */
-    private static final class UserRules {
-        /** The password of each hash, or null if only the hash is known. */
-        private final Map<String, @Nullable String> passwords = new LinkedHashMap<>();
-
-        private boolean enabled;
-        private boolean noPassword;
-        private boolean hasCommands;
-        private boolean hasAllCommands;
-        private boolean hasKeys;
-
-        UserRules(List<String> rules) {
-            rules.stream().filter(rule -> !rule.isEmpty()).forEach(this::apply);
-        }
-
-        private void apply(String rule) {
-            String rest = rule.substring(1);
-            switch (rule.toLowerCase(Locale.ROOT)) {
-                case "on", "off" -> enabled = rule.equalsIgnoreCase("on");
-                case "nopass", "resetpass" -> {
-                    noPassword = rule.equalsIgnoreCase("nopass");
-                    passwords.clear();
-                }
-                case "+@all", "allcommands" -> hasCommands = hasAllCommands = true;
-                case "-@all", "nocommands" -> hasCommands = hasAllCommands = false;
-                case "allkeys", "resetkeys" -> hasKeys = rule.equalsIgnoreCase("allkeys");
-                case "reset" ->
-                    List.of("off", "resetpass", "-@all", "resetkeys").forEach(this::apply);
-                default -> {
-                    switch (rule.charAt(0)) {
-                        case '>' -> passwords.put(sha256(rest), rest);
-                        case '#' -> passwords.putIfAbsent(rest, null);
-                        case '<' -> passwords.remove(sha256(rest));
-                        case '!' -> passwords.remove(rest);
-                        case '+' -> hasCommands = true;
-                        case '-' -> hasAllCommands = false;
-                        case '~', '%' -> hasKeys = true;
-                        default -> {}
-                    }
-                    noPassword &= passwords.isEmpty();
-                }
-            }
-        }
-
-        /** Returns a password that logs in: empty if none is needed, or null if none is known. */
-        @Nullable
-        String password(List<String> candidates) {
-            if (!enabled || noPassword) {
-                return enabled ? "" : null;
-            }
-            for (String candidate : candidates) {
-                if (!candidate.isEmpty() && passwords.containsKey(sha256(candidate))) {
-                    return candidate;
-                }
-            }
-            for (String known : passwords.values()) {
-                if (known != null && !known.isEmpty()) {
-                    return known;
-                }
-            }
-            return null;
         }
     }
 }

@@ -136,6 +136,13 @@ public final class ConfigDraft {
         return false;
     }
 
+    /** Returns true if {@code requirepass} and {@code masterauth} are set to one value, as by {@code password(..)}. */
+    boolean setsPassword() {
+        return sets(ConfigKey.REQUIREPASS)
+                && sets(ConfigKey.MASTERAUTH)
+                && baseline().text(ConfigKey.REQUIREPASS).equals(baseline().text(ConfigKey.MASTERAUTH));
+    }
+
     /** Returns true if an empty {@code loadmodule} overrides those of configuration files. */
     boolean skipsModules() {
         return skipsModules;

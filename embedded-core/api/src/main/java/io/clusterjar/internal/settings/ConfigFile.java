@@ -37,6 +37,11 @@ final class ConfigFile {
 
         /** Describes why the directive was not applied. Credentials are masked. */
         String overridden(String reason) {
+            return masked() + " (" + reason + ")";
+        }
+
+        /** Returns the location and the text, without credentials. */
+        String masked() {
             String text = ConfigSource.readable(line.text());
             if (name().equals("user") || name().equals("rename-command")) {
                 text = name() + " " + argument(0) + " ***";
@@ -47,7 +52,7 @@ final class ConfigFile {
                     || Modules.hasParameter(name())) {
                 text = name() + " ***";
             }
-            return line.source() + ":" + line.number() + ": " + text + " (" + reason + ")";
+            return line.source() + ":" + line.number() + ": " + text;
         }
     }
 

@@ -50,6 +50,7 @@ final class ConfigImport implements RedisConfParser.Host {
     private final ModuleFilter modules;
     private final boolean hasExplicitAcl;
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> unchecked = new ArrayList<>();
     private @Nullable UserFile aclFile;
     private boolean production;
     private List<String> openUsers = List.of();
@@ -119,6 +120,8 @@ final class ConfigImport implements RedisConfParser.Host {
                 overridden.add(directive.overridden(reason));
                 if ((key == ConfigKey.REPLICAOF || key == ConfigKey.BIND) && !draft.sets(key)) {
                     warnings.add(directive.overridden(reason));
+                } else if (directive.name().equals("user") && !production) {
+                    noteReplacedUser(directive);
                 }
             } else if (key == ConfigKey.REPLICAOF) {
                 useMaster(directive);
@@ -143,7 +146,8 @@ final class ConfigImport implements RedisConfParser.Host {
         config.imported(config.imported()
                 .withOverridden(overridden)
                 .withOrigins(origins)
-                .withWarnings(warnings));
+                .withWarnings(warnings)
+                .withUnchecked(unchecked));
         return config;
     }
 
@@ -151,6 +155,28 @@ final class ConfigImport implements RedisConfParser.Host {
     ServerConfig mergeForProduction() {
         production = true;
         return merge();
+    }
+
+    /** Returns the files without the builder's parameters. Call after {@link #merge}. */
+    ServerFiles files() {
+        return new ServerFiles(order, config, aclFile);
+    }
+
+    private void noteReplacedUser(Directive user) {
+        String name = user.argument(0);
+        if (name.isEmpty() || (name.equals("default") && UserRules.of(user).isUnrestricted())) {
+            return;
+        }
+        String method = tlsMode == TlsMode.INHERITED ? "sentinelConfig" : "config";
+        String option;
+        if (hasExplicitAcl) {
+            option = draft.sets(ConfigKey.ACLFILE) ? method + "(\"aclfile\", ..)" : "aclFile(..)";
+        } else if (name.equals("default") && draft.sets(ConfigKey.REQUIREPASS)) {
+            option = draft.setsPassword() ? "password(..)" : method + "(\"requirepass\", ..)";
+        } else {
+            option = method + "(\"user\", ..)";
+        }
+        unchecked.add(UncheckedSettings.replaced(user.masked(), "this user", option));
     }
 
     /** Returns the enabled users who need no password. Call after {@link #merge}. */

@@ -90,7 +90,7 @@ public final class NodeSettings {
      */
     public Resolved resolve(ServerProfile profile, boolean hasSentinels, Optional<Path> directory) {
         if (configFiles.isEmpty() && aclFile == null && !isProduction()) {
-            return new Resolved(parameters.resolve(profile), tls, Set.of(), List.of(), List.of());
+            return new Resolved(parameters.resolve(profile), tls, Set.of(), List.of(), List.of(), null);
         }
         if (aclFile != null && parameters.sets(ConfigKey.ACLFILE)) {
             throw new IllegalArgumentException(
@@ -113,7 +113,8 @@ public final class NodeSettings {
                     nodeFiles, aclFile, parameters, profile, tls ? TlsMode.REQUESTED : TlsMode.AS_IN_FILES);
             ServerConfig config = isProduction() ? merger.mergeForProduction() : merger.merge();
             requireOutsideNodeDirectories(merger.aclFile(), directory);
-            return new Resolved(config, merger.usesTls(), merger.applied(), sentinelFiles, merger.openUsers());
+            return new Resolved(
+                    config, merger.usesTls(), merger.applied(), sentinelFiles, merger.openUsers(), merger.files());
         } catch (FatalConfigException e) {
             throw new IllegalArgumentException(e.summary(), e);
         }
@@ -134,6 +135,10 @@ public final class NodeSettings {
         private final Set<ConfigKey> fromFiles;
         private final List<ConfigFile> sentinelFiles;
         private final List<String> openUsers;
+        /** Null without files, so that such a deployment loads no class that examines them. */
+        private final @Nullable ServerFiles nodeFiles;
+
+        private @Nullable UncheckedSentinelSettings uncheckedOfSentinels;
         /** The value of {@code port} before TLS replaces it with 0. */
         private final int plainPort;
 
@@ -142,7 +147,9 @@ public final class NodeSettings {
                 boolean usesTls,
                 Set<ConfigKey> fromFiles,
                 List<ConfigFile> sentinelFiles,
-                List<String> openUsers) {
+                List<String> openUsers,
+                @Nullable ServerFiles nodeFiles) {
+            this.nodeFiles = nodeFiles;
             this.openUsers = openUsers;
             plainPort = config.integer(ConfigKey.PORT);
             this.config = config;
@@ -219,6 +226,19 @@ public final class NodeSettings {
             }
         }
 
+        /** Records what the deployment supplies or replaces in the nodes' files. Call when the logins are final. */
+        public void recordUnchecked(boolean hasReplicas) {
+            if (nodeFiles != null && !isProduction()) {
+                config.imported(config.imported()
+                        .withUnchecked(UncheckedSettings.ofNodes(nodeFiles, parameters, config, hasReplicas)));
+            }
+        }
+
+        /** Returns the checks of the sentinels' files, or null if there are none. Call after {@link #sentinelConfig}. */
+        public @Nullable UncheckedSentinelSettings uncheckedOfSentinels() {
+            return uncheckedOfSentinels;
+        }
+
         private boolean isDefaultUserOpen() {
             List<String> rules = defaultUserRules();
             return rules.isEmpty() || (rules.contains("on") && rules.contains("nopass"));
@@ -238,9 +258,8 @@ public final class NodeSettings {
         /** Returns the configuration of the sentinels, in which {@code own} takes precedence over the files. */
         public ServerConfig sentinelConfig(ConfigDraft own) {
             try {
-                ServerConfig sentinel = sentinelFiles.isEmpty()
-                        ? own.resolve(config.profile())
-                        : new ConfigImport(sentinelFiles, null, own, config.profile(), TlsMode.INHERITED).merge();
+                ServerConfig sentinel =
+                        sentinelFiles.isEmpty() ? own.resolve(config.profile()) : mergeSentinelFiles(own);
                 if (sentinel.flag(ConfigKey.CLUSTER_ENABLED)) {
                     throw new IllegalArgumentException(
                             "cluster-enabled=yes: a sentinel cannot join a cluster. Remove it");
@@ -253,6 +272,17 @@ public final class NodeSettings {
             } catch (FatalConfigException e) {
                 throw new IllegalArgumentException(e.summary(), e);
             }
+        }
+
+        private ServerConfig mergeSentinelFiles(ConfigDraft own) {
+            ConfigImport merger = new ConfigImport(sentinelFiles, null, own, config.profile(), TlsMode.INHERITED);
+            ServerConfig sentinel = merger.merge();
+            uncheckedOfSentinels = new UncheckedSentinelSettings(nodeFiles(), parameters, merger.files(), own);
+            return sentinel;
+        }
+
+        private ServerFiles nodeFiles() {
+            return nodeFiles != null ? nodeFiles : new ServerFiles(List.of(), config, null);
         }
 
         /**
@@ -272,7 +302,8 @@ public final class NodeSettings {
                         .forEach(directives::add);
             }
             try {
-                return new SentinelImport(directives, isExplicit, validator);
+                return new SentinelImport(
+                        directives, isExplicit, validator, new SentinelRenames(nodeFiles(), parameters, config));
             } catch (FatalConfigException e) {
                 throw new IllegalArgumentException(e.summary(), e);
             }

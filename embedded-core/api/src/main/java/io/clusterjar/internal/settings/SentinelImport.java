@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code sentinel} directives of the user's files, without addresses, scripts and saved state. */
 public final class SentinelImport {
@@ -16,8 +17,23 @@ public final class SentinelImport {
     private final Map<String, Master> masters = new LinkedHashMap<>();
     private final Map<String, String> globalOptions = new LinkedHashMap<>();
     private final List<String> overridden = new ArrayList<>();
+    /** The last line of each option that belongs to no master, even if the builder overrides it. */
+    private final Map<String, Directive> globalLines = new LinkedHashMap<>();
 
-    private record Master(int quorum, Map<String, String> options) {}
+    private final SentinelRenames renameRules;
+
+    /**
+     * A monitored master. Its lines include those that are not applied.
+     *
+     * @param lines the last line of each option
+     * @param renames the {@code rename-command} lines, by command in upper case
+     */
+    private record Master(
+            int quorum, Map<String, String> options, Map<String, Directive> lines, Map<String, Directive> renames) {
+        Master(int quorum) {
+            this(quorum, new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
+        }
+    }
 
     /**
      * Validates and sorts the directives.
@@ -25,7 +41,12 @@ public final class SentinelImport {
      * @param isExplicit tests whether the builder sets an option
      * @param validator throws {@link IllegalArgumentException} for an invalid option and value
      */
-    SentinelImport(List<Directive> directives, Predicate<String> isExplicit, BiConsumer<String, String> validator) {
+    SentinelImport(
+            List<Directive> directives,
+            Predicate<String> isExplicit,
+            BiConsumer<String, String> validator,
+            SentinelRenames renameRules) {
+        this.renameRules = renameRules;
         // As in Redis, monitor lines are applied first.
         for (boolean monitors : new boolean[] {true, false}) {
             for (Directive directive : directives) {
@@ -33,7 +54,10 @@ public final class SentinelImport {
                 try {
                     if (monitors && option.equals("monitor")) {
                         monitor(directive);
+                    } else if (!monitors && option.equals("rename-command")) {
+                        rename(directive);
                     } else if (!monitors && !option.equals("monitor") && !option.isEmpty()) {
+                        remember(directive, option);
                         option(directive, option, isExplicit, validator);
                     }
                 } catch (IllegalArgumentException e) {
@@ -53,10 +77,32 @@ public final class SentinelImport {
         if (!quorum.matches("0*[1-9][0-9]*") || quorum.length() > MAX_QUORUM_DIGITS) {
             throw new IllegalArgumentException("quorum=" + quorum + " must be 1 or more");
         }
-        if (masters.put(name, new Master(Integer.parseInt(quorum), new LinkedHashMap<>())) != null) {
+        if (masters.put(name, new Master(Integer.parseInt(quorum))) != null) {
             throw new IllegalArgumentException("duplicate master name " + name);
         }
         overridden.add(directive.overridden("the address is that of the deployment's master"));
+    }
+
+    private void rename(Directive directive) {
+        Master master = masters.get(directive.argument(1));
+        String command = directive.argument(2).toUpperCase(Locale.ROOT);
+        if (master == null || directive.line().arguments().size() != 4) {
+            overridden.add(directive.overridden("expected a monitored master, a command and its new name"));
+        } else if (master.renames().putIfAbsent(command, directive) != null) {
+            overridden.add(directive.overridden("an earlier line renames this command"));
+        } else if (!renameRules.applies(command, directive.argument(3))) {
+            overridden.add(directive.overridden("sentinels use the rename-command directives of the nodes"));
+        }
+    }
+
+    private void remember(Directive directive, String option) {
+        Master master = masters.get(directive.argument(1));
+        int arguments = directive.line().arguments().size();
+        if (arguments == 2) {
+            globalLines.put(option, directive);
+        } else if (arguments == 3 && master != null) {
+            master.lines().put(option, directive);
+        }
     }
 
     private void option(
@@ -65,7 +111,6 @@ public final class SentinelImport {
                 switch (option) {
                     case "announce-ip", "announce-port" -> "each sentinel announces its own address";
                     case "notification-script", "client-reconfig-script" -> "scripts in a file are never run";
-                    case "rename-command" -> "sentinels use the rename-command directives of the nodes";
                     case "myid",
                             "current-epoch",
                             "config-epoch",
@@ -130,11 +175,43 @@ public final class SentinelImport {
         return new LinkedHashMap<>(master(name, 0).options());
     }
 
+    /** Returns the names that the files give to a master's commands, by command in upper case. */
+    public Map<String, String> renames(String name) {
+        Map<String, String> renames = new LinkedHashMap<>();
+        for (Map.Entry<String, Directive> line : master(name, 0).renames().entrySet()) {
+            String newName = line.getValue().argument(3);
+            if (renameRules.applies(line.getKey(), newName)) {
+                renames.put(line.getKey(), newName);
+            }
+        }
+        return renames;
+    }
+
+    /** Describes the command names that the deployment supplies or corrects for a master. */
+    List<String> uncheckedRenames(String name) {
+        return renameRules.unchecked(master(name, 0).renames());
+    }
+
+    /** Returns true if the files have settings for this master. */
+    boolean monitors(String name) {
+        return masters.size() == 1 || masters.containsKey(name);
+    }
+
+    @Nullable
+    Directive line(String name, String option) {
+        return master(name, 0).lines().get(option);
+    }
+
+    @Nullable
+    Directive globalLine(String option) {
+        return globalLines.get(option);
+    }
+
     /** The settings of a file's only master also apply to masters that the builder has named differently. */
     private Master master(String name, int defaultQuorum) {
         return masters.size() == 1
                 ? masters.values().iterator().next()
-                : masters.getOrDefault(name, new Master(defaultQuorum, Map.of()));
+                : masters.getOrDefault(name, new Master(defaultQuorum));
     }
 
     /** Returns a mutable copy of the options that do not belong to a master. */

@@ -14,10 +14,12 @@ import io.clusterjar.runtime.os.NameResolver;
 import io.clusterjar.runtime.tls.PeerLink;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that run before a deployment starts, so that no setting or file is ignored silently. */
 public final class StartChecks {
@@ -51,7 +53,24 @@ public final class StartChecks {
                     .log(
                             Level.WARNING,
                             launch.name() + ": not applied: " + directive
-                                    + ". To run with replicaof and bind, use the artifact clusterjar-edge");
+                                    + ". In a test, use config(\"bind\", ..) for other addresses."
+                                    + " To run with replicaof and bind, use the artifact clusterjar-edge");
+        }
+    }
+
+    /** Logs one warning for all settings that the deployment supplies or replaces in the user's files. */
+    public static void warnOfUncheckedSettings(LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
+        List<String> unchecked =
+                new ArrayList<>(launch.definitions().get(0).config().imported().unchecked());
+        if (sentinels != null) {
+            unchecked.addAll(sentinels.config().imported().unchecked());
+        }
+        if (!unchecked.isEmpty()) {
+            LazyLogger.of(StartChecks.class)
+                    .log(
+                            Level.WARNING,
+                            launch.name() + ": this test does not check the following, so it can pass with files that"
+                                    + " fail on Redis:\n  " + String.join("\n  ", unchecked));
         }
     }
 

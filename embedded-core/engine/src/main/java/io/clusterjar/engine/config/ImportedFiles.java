@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings the entries of {@code overridden} that change the role or the address of a server
  * @param masterTls the certificates for the link to the master, or null for those of the {@code tls-*} parameters
  * @param passed the directives of a later release that a real server of that release gets, as byte strings
+ * @param unchecked a description of each setting that a test supplies or replaces, and therefore does not check
  */
 public record ImportedFiles(
         @Nullable String acl,
@@ -28,7 +29,8 @@ public record ImportedFiles(
         boolean hasCertificate,
         List<String> warnings,
         TlsSettings.@Nullable Outgoing masterTls,
-        List<String> passed) {
+        List<String> passed,
+        List<String> unchecked) {
     static final ImportedFiles NONE = new ImportedFiles(null, "", null, List.of());
 
     /**
@@ -50,6 +52,7 @@ public record ImportedFiles(
         overridden = List.copyOf(overridden);
         warnings = List.copyOf(warnings);
         passed = List.copyOf(passed);
+        unchecked = List.copyOf(unchecked);
     }
 
     /** Creates an instance without locations and without a certificate. */
@@ -63,6 +66,7 @@ public record ImportedFiles(
                 false,
                 List.of(),
                 null,
+                List.of(),
                 List.of());
     }
 
@@ -70,30 +74,52 @@ public record ImportedFiles(
     public ImportedFiles withOverridden(List<String> more) {
         List<String> all = new ArrayList<>(overridden);
         all.addAll(more);
-        return new ImportedFiles(acl, username, password, all, origins, hasCertificate, warnings, masterTls, passed);
+        return new ImportedFiles(
+                acl, username, password, all, origins, hasCertificate, warnings, masterTls, passed, unchecked);
     }
 
     /** Returns a copy with another ACL file and other credentials. */
     public ImportedFiles withUsers(@Nullable String newAcl, String newUsername, @Nullable String newPassword) {
         return new ImportedFiles(
-                newAcl, newUsername, newPassword, overridden, origins, hasCertificate, warnings, masterTls, passed);
+                newAcl,
+                newUsername,
+                newPassword,
+                overridden,
+                origins,
+                hasCertificate,
+                warnings,
+                masterTls,
+                passed,
+                unchecked);
     }
 
     public ImportedFiles withOrigins(Origins newOrigins) {
         return new ImportedFiles(
-                acl, username, password, overridden, newOrigins, hasCertificate, warnings, masterTls, passed);
+                acl,
+                username,
+                password,
+                overridden,
+                newOrigins,
+                hasCertificate,
+                warnings,
+                masterTls,
+                passed,
+                unchecked);
     }
 
     public ImportedFiles withCertificate() {
-        return new ImportedFiles(acl, username, password, overridden, origins, true, warnings, masterTls, passed);
+        return new ImportedFiles(
+                acl, username, password, overridden, origins, true, warnings, masterTls, passed, unchecked);
     }
 
     public ImportedFiles withWarnings(List<String> all) {
-        return new ImportedFiles(acl, username, password, overridden, origins, hasCertificate, all, masterTls, passed);
+        return new ImportedFiles(
+                acl, username, password, overridden, origins, hasCertificate, all, masterTls, passed, unchecked);
     }
 
     public ImportedFiles withMasterTls(TlsSettings.Outgoing files) {
-        return new ImportedFiles(acl, username, password, overridden, origins, hasCertificate, warnings, files, passed);
+        return new ImportedFiles(
+                acl, username, password, overridden, origins, hasCertificate, warnings, files, passed, unchecked);
     }
 
     /** Returns a copy with one more directive for a real server. */
@@ -101,7 +127,15 @@ public record ImportedFiles(
         List<String> all = new ArrayList<>(passed);
         all.add(line);
         return new ImportedFiles(
-                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, all);
+                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, all, unchecked);
+    }
+
+    /** Returns a copy that lists further unchecked settings. */
+    public ImportedFiles withUnchecked(List<String> more) {
+        List<String> all = new ArrayList<>(unchecked);
+        all.addAll(more);
+        return new ImportedFiles(
+                acl, username, password, overridden, origins, hasCertificate, warnings, masterTls, passed, all);
     }
 
     boolean hasSameEffect(ImportedFiles other) {
