@@ -76,10 +76,11 @@ final class OwnAddress {
                 .toList();
         Address loopback =
                 entries.stream().filter(Hosts::isLoopback).findFirst().orElse(null);
-        Address found = bindsOneIp && loopback == null ? null : search(entries, own);
+        boolean listsLoopback = loopback != null && hasOtherHost(peers);
+        Address found = bindsOneIp && !listsLoopback ? null : search(entries, own);
         Address reached = found == null || isConfigured ? found : askOthers(found, peers, own);
 
-        boolean isOnLoopback = loopback != null && !isUsable(found) && !own.isEmpty() && hasOtherHost(peers);
+        boolean isOnLoopback = listsLoopback && !isUsable(found) && !own.isEmpty();
         warning = loopback != null && isOnLoopback ? onLoopback(loopback) : null;
         obstacle = null;
         if (isOnLoopback && !isUsable(reached)) {
