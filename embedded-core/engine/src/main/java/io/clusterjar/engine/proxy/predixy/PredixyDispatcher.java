@@ -157,14 +157,14 @@ final class PredixyDispatcher {
 
     /**
      * Follows {@code MOVED} and {@code ASK}. Returns false if the client must get the error: after too many
-     * redirects, for a server that no refresh has found, and for the {@code MOVED} of a blocking command.
+     * redirects, for a server that no refresh has found, and for a blocking command.
      */
     private boolean followRedirect(ProxyRequest request, byte[] buffer, int offset, int length) {
         boolean moved = Bytes.startsWith(buffer, offset, length, "-MOVED ");
         if (!moved && !Bytes.startsWith(buffer, offset, length, "-ASK ") || ++request.redirects > MAX_REDIRECTS) {
             return false;
         }
-        if (moved && request.command.kind() == Kind.BLOCK) {
+        if (request.command.kind() == Kind.BLOCK) {
             return false;
         }
         String[] tokens = Bytes.text(buffer, offset, length - 2).split(" ");

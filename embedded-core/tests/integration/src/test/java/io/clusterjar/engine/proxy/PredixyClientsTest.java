@@ -159,10 +159,10 @@ class PredixyClientsTest {
             target.execute("CLUSTER", "SETSLOT", slot, "IMPORTING", source.id());
             source.execute("CLUSTER", "SETSLOT", slot, "MIGRATING", target.id());
             try (LocalClient client = proxy.client()) {
-                assertThat(client.execute("BLPOP", "k", "1")).isNull();
+                assertThatThrownBy(() -> client.execute("BLPOP", "k", "1")).hasMessageStartingWith("ASK ");
                 long connected = connections(source);
                 for (int i = 0; i < 3; i++) {
-                    assertThat(client.execute("BLPOP", "k", "1")).isNull();
+                    assertThatThrownBy(() -> client.execute("BLPOP", "k", "1")).hasMessageStartingWith("ASK ");
                 }
                 assertThat(connections(source)).isEqualTo(connected);
             }

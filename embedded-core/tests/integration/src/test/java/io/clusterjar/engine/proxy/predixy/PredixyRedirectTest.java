@@ -44,6 +44,17 @@ class PredixyRedirectTest extends ProxyScenario {
         assertThat(client.call(request)).isEqualTo("nil");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"BLPOP {b}list 1", "BRPOP {b}list 1", "BRPOPLPUSH {b}list {b}list 1"})
+    void shouldPassOnAskForABlockingCommand(String request) {
+        start(Pool.CLUSTER);
+        assertThat(client.call("RPUSH {b}list job")).isEqualTo(":1");
+        ClusterNode target = ((EmbeddedCluster) deployment).masterOf("a");
+        beginMigration(target, "{b}list");
+
+        assertThat(client.calls(request, "LPOP {b}list")).containsExactly("-ASK 3300 " + target.address(), "job");
+    }
+
     @Test
     void shouldNotRefreshAfterMoved() {
         startAndFailOver();
