@@ -1,10 +1,13 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.cluster.ClusterPlan;
+import io.clusterjar.engine.proxy.predixy.PredixyServer;
 import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.disk.MemoryDisk;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** The proxies in front of a deployment's nodes. Callable from any thread except a node's own. */
 public final class Proxies {
@@ -47,6 +50,20 @@ public final class Proxies {
                 proxy.disk().close();
             }
         });
+    }
+
+    /**
+     * Reports a running node that has joined the cluster to each running predixy. Called at a safepoint.
+     *
+     * @param masterId null if the node is a master
+     */
+    public void onNodeAdded(ManagedNode added, @Nullable String masterId) {
+        for (ManagedNode proxy : present) {
+            if (proxy.state() == ManagedNode.State.RUNNING && proxy.instance() instanceof PredixyServer predixy) {
+                ClusterPlan.Member member = added.redisNode().view().planMember(false);
+                predixy.onNodeAdded(member.id(), member.address(), masterId);
+            }
+        }
     }
 
     /** Resets all proxies. Called at a safepoint. */

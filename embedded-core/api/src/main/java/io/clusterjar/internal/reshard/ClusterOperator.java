@@ -49,7 +49,18 @@ public final class ClusterOperator {
         if (master != null) {
             awaitTopology(added.name() + " is in sync with " + master.name(), () -> isInSync(added));
         }
+        if (!cluster.launcher().proxies().present().isEmpty()) {
+            cluster.atSafepoint(() -> reportToProxies(added, master));
+        }
         return added;
+    }
+
+    /** Reports a node only if it has joined, which it does not in an unformed cluster. */
+    private void reportToProxies(Server added, @Nullable Server master) {
+        if (added.isRunning()
+                && cluster.runningNodes().stream().anyMatch(node -> node != added && node.knows(added.id()))) {
+            cluster.launcher().proxies().onNodeAdded(added.managedNode(), master == null ? null : master.id());
+        }
     }
 
     private Server start(@Nullable Server master) {

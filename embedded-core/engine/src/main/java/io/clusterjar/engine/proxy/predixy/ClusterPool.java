@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A pool of Redis Cluster nodes. Polls {@code CLUSTER NODES} on a random node and keeps one group per master. */
 final class ClusterPool extends ServerPool {
+    /** A real master refuses keys for this long after its start. */
+    private static final long WRITABLE_DELAY_US = 2_000_000;
+
     private final @Nullable ServerGroup[] owners = new ServerGroup[Slots.COUNT];
     private final Map<String, ServerGroup> byMaster = new HashMap<>();
     /** True from a reset until the first {@code CLUSTER NODES} reply. */
@@ -98,6 +101,16 @@ final class ClusterPool extends ServerPool {
         queryAll(this::remove);
     }
 
+    /**
+     * Adds a node as a refresh would, if predixy would refresh before the node takes keys. An embedded node takes keys
+     * at once. This sends no query, so it needs no cluster time.
+     */
+    void onNodeAdded(String id, Address address, @Nullable String masterId) {
+        if (config.servers.refreshIntervalUs <= WRITABLE_DELAY_US) {
+            apply(List.of(new Node(id, address, masterId == null, true, masterId == null ? "-" : masterId, List.of())));
+        }
+    }
+
     /** A line of {@code CLUSTER NODES} that has a usable address. */
     private record Node(
             String id, Address address, boolean isMaster, boolean isHealthy, String master, List<String> slots) {
@@ -133,14 +146,24 @@ final class ClusterPool extends ServerPool {
             return; // not in cluster mode yet, or still loading
         }
         topologyUnknown = false;
-        List<PoolServer> replicas = new ArrayList<>();
+        List<Node> nodes = new ArrayList<>();
         for (String line : text.text().split("\n")) {
             Node node = Node.parse(line, source);
-            PoolServer server = node == null ? null : find(node.address);
-            if (node != null && server == null && node.isHealthy) {
+            if (node != null) {
+                nodes.add(node);
+            }
+        }
+        apply(nodes);
+    }
+
+    private void apply(List<Node> nodes) {
+        List<PoolServer> replicas = new ArrayList<>();
+        for (Node node : nodes) {
+            PoolServer server = find(node.address);
+            if (server == null && node.isHealthy) {
                 server = findOrAdd(node.address, false, "");
             }
-            if (node == null || server == null) {
+            if (server == null) {
                 continue;
             }
             server.id = node.id;

@@ -7,6 +7,7 @@ import io.clusterjar.engine.node.ServerInstance;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Listener;
 import io.clusterjar.engine.port.net.Net;
+import org.jspecify.annotations.Nullable;
 
 /** A predixy instance in a deployment. Runs on the node's thread. */
 public final class PredixyServer implements ServerInstance {
@@ -38,6 +39,18 @@ public final class PredixyServer implements ServerInstance {
 
     public String info() {
         return dispatcher.localCommands().info();
+    }
+
+    /**
+     * Reports a node that has joined the cluster. Only a cluster pool with a short {@code RefreshInterval} adds it.
+     *
+     * @param address the address that the node announces
+     * @param masterId null for a master
+     */
+    public void onNodeAdded(String id, Address address, @Nullable String masterId) {
+        if (pool instanceof ClusterPool cluster) {
+            cluster.onNodeAdded(id, address, masterId);
+        }
     }
 
     @Override
