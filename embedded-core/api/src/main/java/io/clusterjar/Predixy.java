@@ -3,6 +3,7 @@ package io.clusterjar;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.proxy.predixy.PredixyConfig;
 import io.clusterjar.engine.proxy.predixy.PredixyServer;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.NodeDefinition;
@@ -27,6 +28,10 @@ import java.util.function.Function;
  *
  * <p>The deployment's nodes replace the servers in the file, in order. Instances are immutable and thread-safe.
  *
+ * <p>A {@code DataCenter} block is matched against the addresses of these nodes, and is ignored if none matches. The
+ * start of the proxy logs a warning with the file and line if a node is in no data centre, or if the sentinels do not
+ * monitor a {@code Group}.
+ *
  * <p>Each fixed group needs its own master. Transactions need a pool with a single server group, as in predixy.
  * {@code INFO} reports 0 for memory and CPU.
  *
@@ -35,8 +40,8 @@ import java.util.function.Function;
  * Recordings of predixy 1.0.5 cover about 220 commands in front of a healthy cluster or one Sentinel group. The replies
  * match in 2,273 of 2,280 sequences, of which nine show only that a command blocks. Further tests expect what predixy
  * did in front of Redis 7.2 during crashes, pauses, isolations, power losses, planned failovers and slot migrations,
- * and with replica reads, passwords and {@code Authority}. The placement of keys in several groups, {@code SCAN} and
- * the delivery of messages were compared without faults.
+ * and with replica reads, passwords and {@code Authority}. Fixed groups and two Sentinel groups were compared during
+ * crashes, pauses, partitions and failovers. {@code SCAN} and the delivery of messages were compared without faults.
  *
  * <p>The emulation differs in these cases:
  *
@@ -51,18 +56,25 @@ import java.util.function.Function;
  *       which sorts after the longer prefix.
  *   <li>A connection attempt ends after 127 seconds, and its retries are up to 64 seconds apart. Both depend on the
  *       kernel; predixy's attempt ended after about 135 seconds.
+ *   <li>Any reply to {@code PING} ends a server's failure. If the reply is {@code LOADING}, predixy keeps returning
+ *       {@code ERR no server connection avaliable} after the load. It also does so after a restart of the server if all
+ *       clients use a database other than 0.
+ *   <li>A {@code Password} that the server does not require is harmless. With one, predixy disconnects blocked clients,
+ *       subscribers and transactions.
+ *   <li>With a {@code RefreshInterval} of at most two seconds, a running proxy knows a node as soon as
+ *       {@link EmbeddedCluster#addMaster()} or {@link EmbeddedCluster#addReplica} returns, even during a network fault.
+ *       predixy finds a new master in the two seconds in which Redis refuses keys after its start.
  *   <li>The proxy starts by querying all servers or sentinels of its file, and defers requests for up to a second until
  *       it has the topology. So does a cluster pool after a reset. A test therefore need not wait for the proxy.
  * </ul>
  *
- * <p>These were not compared: fixed groups under faults, {@code ASK} for a blocking command (which is followed), the
- * execution of a request that has waited for a connect (it executes, although the client gets an error), the
- * recovery of a server that counts as failed and refuses {@code PING} (any reply counts), data centres, latency
- * monitors, {@code INFO}, {@code KeepAlive}, {@code Distribution random}, several worker threads, and predixy 7.0.
+ * <p>These were not compared: the read policies of data centres, latency monitors, {@code INFO}, {@code KeepAlive},
+ * {@code Distribution random}, several worker threads, and predixy 7.0.
  *
  * @since 0.1.0
  */
 public final class Predixy extends ProxySpec {
+    private static final System.Logger LOG = LazyLogger.of(Predixy.class);
     private static final String LOOPBACK = "127.0.0.1";
 
     /** Creates the configuration for a given deployment. */
@@ -192,6 +204,12 @@ public final class Predixy extends ProxySpec {
     @Override
     NodeDefinition definition(Deployment deployment, String name) {
         PredixyConfig current = config.apply(deployment);
+        List<Address> nodes = deployment.nodes().stream()
+                .map(node -> node.managedNode().addresses().announced().connectable())
+                .toList();
+        for (String warning : current.mismatches(nodes, deployment.topology().masterNames())) {
+            LOG.log(System.Logger.Level.WARNING, name + ": " + warning);
+        }
         return NodeDefinition.ofProxy(
                 name,
                 current.bind(),

@@ -1,9 +1,11 @@
 package io.clusterjar.engine.proxy.predixy;
 
+import io.clusterjar.engine.port.net.Address;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Assigns servers to data centres by address prefix, and holds the read policy of the local data centre. */
@@ -22,8 +24,11 @@ final class DataCenters {
 
     private final Map<String, Center> centers = new LinkedHashMap<>();
     private final String local;
+    /** The file and line of the block. */
+    private final String location;
 
-    private DataCenters(String local) {
+    private DataCenters(String location, String local) {
+        this.location = location;
         this.local = local;
     }
 
@@ -36,7 +41,7 @@ final class DataCenters {
             }
             return null;
         }
-        DataCenters all = new DataCenters(local);
+        DataCenters all = new DataCenters(node.location(), local);
         for (ConfNode line : node.requireBlock()) {
             if (!line.is("DC")) {
                 throw line.error("is unknown; DataCenter accepts only DC");
@@ -95,6 +100,20 @@ final class DataCenters {
             }
         }
         return found;
+    }
+
+    /** Returns a warning if some of the nodes are in no data centre. */
+    Optional<String> mismatch(List<Address> nodes) {
+        List<Address> outside =
+                nodes.stream().filter(node -> of(node.toString()).isEmpty()).toList();
+        if (outside.isEmpty()) {
+            return Optional.empty();
+        }
+        String problem = outside.size() == nodes.size()
+                ? "is ignored, because no AddrPrefix matches the nodes " + outside
+                        + ". The test does not check ReadPolicy"
+                : "has no AddrPrefix for the nodes " + outside + ", so they serve no reads";
+        return Optional.of(location + ": DataCenter " + problem + ". Add these addresses to an AddrPrefix block");
     }
 
     Preference preference(String name) {

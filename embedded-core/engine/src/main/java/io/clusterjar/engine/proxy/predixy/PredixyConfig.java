@@ -167,6 +167,27 @@ public final class PredixyConfig {
         }
     }
 
+    /**
+     * Returns a warning for each entry that does not fit a deployment. It starts with the file and line.
+     *
+     * @param nodes the announced addresses of the Redis nodes
+     * @param masterNames the names that the sentinels monitor
+     */
+    public List<String> mismatches(List<Address> nodes, List<String> masterNames) {
+        List<String> warnings = new ArrayList<>();
+        if (centers != null) {
+            centers.mismatch(nodes).ifPresent(warnings::add);
+        }
+        for (ServerPoolConfig.GroupConfig group : servers.groups) {
+            if (servers.source == ServerPoolConfig.Source.SENTINEL && !masterNames.contains(group.name())) {
+                warnings.add(group.location() + ": Group " + group.name() + " is not one of the deployment's masters "
+                        + masterNames + ", so its requests get \"ERR no server avaliable\". Pass the name to"
+                        + " EmbeddedSentinel.builder().masters(..)");
+            }
+        }
+        return warnings;
+    }
+
     /** Returns a copy with an entry added to the server pool. It overrides entries of the same name. */
     public PredixyConfig with(String name, String value) {
         List<ConfNode> others = new ArrayList<>();

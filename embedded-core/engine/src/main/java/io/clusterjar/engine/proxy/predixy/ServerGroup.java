@@ -65,7 +65,7 @@ final class ServerGroup {
             }
         }
         DataCenters centers = pool.config.centers;
-        if (centers != null) {
+        if (centers != null && pool.hasServerInDataCenter()) {
             candidates = nearest(candidates, centers);
         }
         candidates = best(preferHealthy(candidates), this::priority);

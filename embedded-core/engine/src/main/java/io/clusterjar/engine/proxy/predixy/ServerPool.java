@@ -94,6 +94,11 @@ abstract class ServerPool {
         return List.copyOf(servers.values());
     }
 
+    /** Returns false if no {@code AddrPrefix} matches a server, as when the file has production's addresses. */
+    final boolean hasServerInDataCenter() {
+        return servers.values().stream().anyMatch(server -> server.group != null && !server.center.isEmpty());
+    }
+
     /** Returns the servers among which a refresh picks at random. */
     List<PoolServer> topologySources() {
         return servers();

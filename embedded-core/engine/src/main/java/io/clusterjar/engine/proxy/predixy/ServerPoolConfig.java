@@ -33,7 +33,7 @@ final class ServerPoolConfig {
     record Seed(Address address, String password) {}
 
     /** A master and its replicas. With sentinels, the name is the master name. */
-    record GroupConfig(String name, List<Seed> seeds) {}
+    record GroupConfig(String location, String name, List<Seed> seeds) {}
 
     private static final int MAX_PRIORITY = 100;
     private static final int MAX_DATABASES = 128;
@@ -137,7 +137,7 @@ final class ServerPoolConfig {
                 addSeeds(seeds, line);
             }
             case "group" -> {
-                GroupConfig group = new GroupConfig(line.value(), new ArrayList<>());
+                GroupConfig group = new GroupConfig(line.location(), line.value(), new ArrayList<>());
                 addSeeds(group.seeds, line);
                 groups.add(group);
             }

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Collects what deployments log during a test, instead of printing it. */
-final class LoggedWarnings extends Handler implements BeforeEachCallback, AfterEachCallback {
+public final class LoggedWarnings extends Handler implements BeforeEachCallback, AfterEachCallback {
     private final Logger logger = Logger.getLogger("io.clusterjar");
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     /** Returns the live list of messages. */
-    List<String> lines() {
+    public List<String> lines() {
         return lines;
     }
 
