@@ -2,14 +2,12 @@ package io.clusterjar.spring;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
-import io.clusterjar.access.Handles;
 import io.clusterjar.frameworks.RoleChanges;
 import io.clusterjar.frameworks.recovery.LettuceRecovery;
 import io.clusterjar.frameworks.recovery.Reflected;
 import io.clusterjar.spring.FailoverAdvice.Finding;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
-import io.lettuce.core.cluster.ClusterTopologyRefreshOptions.RefreshTrigger;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
@@ -28,50 +26,59 @@ final class ClusterAdvice {
 
     private final LettuceFactory factory;
     private final EmbeddedCluster cluster;
+    private final Partitions topology;
     private final LettuceRecovery connections;
 
-    /** True if the test has failed because a command of Lettuce got no reply. */
-    private final boolean isUnanswered;
+    /** True if the test has failed because a command of Lettuce got no reply, or because its own wait has timed out. */
+    private final boolean hasTimedOut;
 
-    /** True if no other factory can have sent that command. */
-    private final boolean isOnlyFactory;
+    /** True if a command of Lettuce got no reply, and no other factory can have sent it. */
+    private final boolean isOnlySuspect;
 
     private ClusterAdvice(
-            LettuceFactory factory, EmbeddedCluster cluster, boolean isUnanswered, boolean isOnlyFactory) {
+            LettuceFactory factory,
+            EmbeddedCluster cluster,
+            Partitions topology,
+            boolean hasTimedOut,
+            boolean isOnlySuspect) {
         this.factory = factory;
         this.cluster = cluster;
+        this.topology = topology;
         connections = new LettuceRecovery(factory.client(), cluster);
-        this.isUnanswered = isUnanswered;
-        this.isOnlyFactory = isOnlyFactory;
+        this.hasTimedOut = hasTimedOut;
+        this.isOnlySuspect = isOnlySuspect;
     }
 
-    /** Returns a finding if a replaced master blocks the commands of the factory. */
+    /** Returns a finding if the factory has used a replaced master, and has not followed the failover. */
     static Optional<Finding> inspect(
-            LettuceFactory factory, EmbeddedCluster cluster, boolean isUnanswered, boolean isOnlyFactory) {
+            LettuceFactory factory, EmbeddedCluster cluster, boolean hasTimedOut, boolean isOnlySuspect) {
         // The getter would load the topology of a factory that has never connected.
         if (!(factory.client() instanceof RedisClusterClient client)
                 || !(new Reflected(client).field("partitions").value() instanceof Partitions topology)) {
             return Optional.empty();
         }
-        ClusterAdvice advice = new ClusterAdvice(factory, cluster, isUnanswered, isOnlyFactory);
+        ClusterAdvice advice = new ClusterAdvice(factory, cluster, topology, hasTimedOut, isOnlySuspect);
         return cluster.nodes().stream()
-                .filter(node -> cluster.queryAtomically(() -> advice.isReplaced(node)))
-                .flatMap(old -> Stream.ofNullable(topology.getPartitionByNodeId(old.id())))
-                .filter(known -> known.getRole().isUpstream() && advice.blocksCommands(known))
+                .flatMap(advice::entryOf)
+                .filter(known -> known.getRole().isUpstream() && advice.isStuckOn(known))
                 .max(Comparator.comparing(ClusterAdvice::isRouted)) // After two failovers, that is the second.
-                .map(advice::findingFor)
-                .filter(finding -> isUnanswered || !finding.remedies().isEmpty());
+                .map(advice::findingFor);
     }
 
-    /** Returns true if a promoted node has taken over this node's slots, or has become its master. */
-    private boolean isReplaced(ClusterNode old) {
+    private Stream<RedisClusterNode> entryOf(ClusterNode node) {
+        return Stream.ofNullable(topology.getPartitionByNodeId(node.id()));
+    }
+
+    /** Returns the promoted nodes that have taken over this node's slots, or have become its master. */
+    private List<ClusterNode> successorsOf(ClusterNode old) {
         Set<String> promoted = RoleChanges.of(cluster);
         return cluster.masters().stream()
                 .filter(master -> promoted.contains(master.name()))
-                .anyMatch(master -> old.isMaster()
+                .filter(master -> old.isMaster()
                         ? master.configEpoch() > old.configEpoch()
                                 && old.slots().stream().anyMatch(range -> master.owns(range.first()))
-                        : old.master().equals(Optional.of(master)));
+                        : old.master().equals(Optional.of(master)))
+                .toList();
     }
 
     /** Returns true if the client's topology still gives slots to this node. */
@@ -79,34 +86,45 @@ final class ClusterAdvice {
         return !known.getSlots().isEmpty();
     }
 
-    private boolean blocksCommands(RedisClusterNode old) {
-        int port = old.getUri().getPort();
-        boolean isUsed = connections.hasRoutedTo(port);
-        if (!isRouted(old)) {
-            // After a refresh, Lettuce does not resend the commands that it has already given to the old master.
-            return (isUnanswered && isUsed) || connections.hasQueuedCommandFor(port);
+    private boolean isStuckOn(RedisClusterNode known) {
+        ClusterNode old = cluster.node(known.getNodeId());
+        List<ClusterNode> successors = cluster.queryAtomically(() -> successorsOf(old));
+        if (successors.isEmpty()) {
+            return false;
         }
-        // A failed first connect leaves no connection that would identify the factory.
-        return isUsed
-                ? isUnanswered || !isReachable(cluster.node(old.getNodeId()), port)
-                : isUnanswered && isOnlyFactory;
+        if (!isUsed(known)) {
+            // A failed first connect leaves no connection that would identify the factory.
+            return isRouted(known) && isOnlySuspect;
+        }
+        // A demoted master redirects a client whose topology is stale.
+        boolean hasFollowed = (!isRouted(known) || !old.isMaster())
+                && successors.stream().flatMap(this::entryOf).anyMatch(this::isUsed);
+        // Lettuce does not resend the commands that it has already given to the old master. If the end of a pause has
+        // just redirected them, only the failure shows that they have waited.
+        return !hasFollowed
+                || hasTimedOut
+                || connections.hasQueuedCommandFor(known.getUri().getPort());
+    }
+
+    private boolean isUsed(RedisClusterNode known) {
+        return connections.hasRoutedTo(known.getUri().getPort());
     }
 
     private Finding findingFor(RedisClusterNode known) {
-        ClusterNode old = cluster.node(known.getNodeId());
         List<String> remedies = new ArrayList<>();
         FailoverAdvice.timeoutRemedy(factory).ifPresent(remedies::add);
-        if (isRouted(known) && !willRefresh(old, known.getUri().getPort())) {
+        if (!refreshesPeriodically()) {
             // Own options replace the property, and with Lettuce 6 also the timeout of reactive commands.
             remedies.add("Set " + ConnectionProperties.PREFIX + "lettuce.cluster.refresh.period=5s");
-            remedies.add("If your code sets ClusterClientOptions, give them enablePeriodicRefresh"
-                    + " and TimeoutOptions.enabled() instead");
+            remedies.add("If your code creates the factory or its options, that property has no effect:");
+            remedies.add("  set ClusterClientOptions with enablePeriodicRefresh(Duration.ofSeconds(5))"
+                    + " and TimeoutOptions.enabled()");
         }
-        List<String> hints = isUnanswered && !hasNodeFilter()
-                ? List.of("A command for all masters, such as KEYS, also needs the nodeFilter"
-                        + " in the manual's \"Client configuration\"")
-                : List.of();
-        return new Finding(factory.bean(), old, remedies, hints);
+        List<String> hints = hasNodeFilter()
+                ? List.of()
+                : List.of("A command for all masters, such as KEYS, also needs the nodeFilter"
+                        + " in the manual's \"Client configuration\"");
+        return new Finding(factory.bean(), cluster.node(known.getNodeId()), remedies, hints);
     }
 
     private ClusterClientOptions options() {
@@ -123,23 +141,9 @@ final class ClusterAdvice {
                         .equals(new Reflected(ClusterClientOptions.create()).field("nodeFilter"));
     }
 
-    private boolean isReachable(ClusterNode node, int port) {
-        return cluster.clientViews().stream()
-                .filter(view -> view.portOf(node) == port)
-                .findFirst()
-                .map(view -> view.canReach(node))
-                .orElseGet(
-                        () -> cluster.queryAtomically(() -> Handles.server(node).isReachableFrom(null)));
-    }
-
-    /** Only refused reconnects fire an adaptive trigger. A silent master, or one without a connection, fires none. */
-    private boolean willRefresh(ClusterNode old, int port) {
+    /** An adaptive refresh does not suffice, because a silent master fires no trigger. */
+    private boolean refreshesPeriodically() {
         ClusterTopologyRefreshOptions refresh = options().getTopologyRefreshOptions();
-        boolean isPeriodic =
-                refresh.isPeriodicRefreshEnabled() && refresh.getRefreshPeriod().compareTo(MAX_REFRESH_PERIOD) <= 0;
-        return isPeriodic
-                || (refresh.getAdaptiveRefreshTriggers().contains(RefreshTrigger.PERSISTENT_RECONNECTS)
-                        && !old.isRunning()
-                        && connections.isReconnectingTo(port));
+        return refresh.isPeriodicRefreshEnabled() && refresh.getRefreshPeriod().compareTo(MAX_REFRESH_PERIOD) <= 0;
     }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
 
@@ -38,18 +39,22 @@ final class FailoverAdvice {
     /** Returns the lines of the advice, or none if no factory needs it. */
     static List<String> of(RedisDeployment deployment, ApplicationContext context, Throwable failure) {
         try {
-            boolean isUnanswered = isUnanswered(failure);
+            boolean isUnanswered = causesOf(failure)
+                    .anyMatch(it -> it instanceof RedisException && !(it instanceof RedisCommandExecutionException));
+            boolean hasTimedOut = isUnanswered || causesOf(failure).anyMatch(TimeoutException.class::isInstance);
             List<Finding> findings = new ArrayList<>();
             List<LettuceFactory> factories = LettuceFactory.allIn(context);
+            boolean isOnlySuspect = isUnanswered && factories.size() == 1;
             for (LettuceFactory factory : factories) {
                 if (deployment instanceof EmbeddedCluster cluster) {
-                    ClusterAdvice.inspect(factory, cluster, isUnanswered, factories.size() == 1)
+                    ClusterAdvice.inspect(factory, cluster, hasTimedOut, isOnlySuspect)
                             .ifPresent(findings::add);
                 } else if (deployment instanceof EmbeddedSentinel sentinel) {
-                    SentinelAdvice.inspect(factory, sentinel, isUnanswered).ifPresent(findings::add);
+                    SentinelAdvice.inspect(factory, sentinel, isUnanswered, isOnlySuspect)
+                            .ifPresent(findings::add);
                 }
             }
-            if (findings.stream().anyMatch(it -> !it.remedies.isEmpty())) {
+            if (!isUnanswered || findings.stream().anyMatch(it -> !it.remedies.isEmpty())) {
                 findings.removeIf(it -> it.remedies.isEmpty()); // The failure is probably not theirs.
             }
             return findings.isEmpty() ? List.of() : linesOf(findings);
@@ -58,11 +63,8 @@ final class FailoverAdvice {
         }
     }
 
-    /** Returns true if the test has failed because a command of Lettuce got no reply. */
-    private static boolean isUnanswered(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .anyMatch(it -> it instanceof RedisException && !(it instanceof RedisCommandExecutionException));
+    private static Stream<Throwable> causesOf(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 
     /** Returns the remedy if the command timeout is too long. */

@@ -18,11 +18,13 @@ final class SentinelAdvice {
     private SentinelAdvice() {}
 
     /**
-     * Returns a finding if the factory still uses a replaced master.
+     * Returns a finding if the factory has used a replaced master, and has not followed the failover.
      *
      * @param isUnanswered true if the test has failed because a command of Lettuce got no reply
+     * @param isOnlySuspect true if, in addition, no other factory can have sent that command
      */
-    static Optional<Finding> inspect(LettuceFactory factory, EmbeddedSentinel deployment, boolean isUnanswered) {
+    static Optional<Finding> inspect(
+            LettuceFactory factory, EmbeddedSentinel deployment, boolean isUnanswered, boolean isOnlySuspect) {
         NamedNode group = factory.servers() instanceof RedisSentinelConfiguration servers ? servers.getMaster() : null;
         String name = group == null ? null : group.getName();
         Optional<ClusterNode> master =
@@ -31,23 +33,27 @@ final class SentinelAdvice {
             return Optional.empty();
         }
         LettuceRecovery connections = new LettuceRecovery(factory.client(), deployment);
-        // With any ReadFrom, Spring opens a master/replica connection, which subscribes to the sentinels.
-        boolean followsEvents = factory.settings().getReadFrom().isPresent();
+        boolean hasFollowed = !isUnanswered && portsOf(master.get()).anyMatch(connections::isConnectedTo);
+        // The end of a power loss resets the connection, which then no longer identifies the factory or its master.
+        boolean isAssumed = isOnlySuspect && deployment.masterNames().size() == 1;
         for (ClusterNode node : deployment.nodes()) {
             if (node.equals(master.get())) {
                 continue;
             }
             boolean isConnected = portsOf(node).anyMatch(connections::isConnectedTo);
-            if (isConnected && !followsEvents) {
+            boolean isUsed = isConnected
+                    || portsOf(node).anyMatch(connections::isReconnectingTo)
+                    || (isAssumed && node.isRunning());
+            if ((isConnected && !followsEvents(factory)) || (isUsed && node.isMaster() && !hasFollowed)) {
                 return Optional.of(new Finding(factory.bean(), node, remedies(factory), hints(factory)));
-            }
-            if (isUnanswered
-                    && node.isMaster()
-                    && (isConnected || portsOf(node).anyMatch(connections::isReconnectingTo))) {
-                return Optional.of(new Finding(factory.bean(), node, List.of(), List.of()));
             }
         }
         return Optional.empty();
+    }
+
+    /** With any ReadFrom, Spring opens a master/replica connection, which subscribes to the sentinels. */
+    private static boolean followsEvents(LettuceFactory factory) {
+        return factory.settings().getReadFrom().isPresent();
     }
 
     /** Returns the master with this name, if it results from a failover. Only that raises the epoch from 0. */
@@ -66,20 +72,22 @@ final class SentinelAdvice {
 
     private static List<String> remedies(LettuceFactory factory) {
         List<String> lines = new ArrayList<>();
-        lines.add("Lettuce queries the sentinels only when it reconnects, in production and with FAST_FAILOVER");
-        lines.add(
-                BootVersion.CURRENT.hasReadFromProperty()
-                        ? "Set " + ConnectionProperties.PREFIX
-                                + "lettuce.read-from=upstream, so that it follows their events"
-                        : "Call readFrom(ReadFrom.UPSTREAM) in a LettuceClientConfigurationBuilderCustomizer bean");
-        lines.add(
-                "If you create the factory, call readFrom(ReadFrom.UPSTREAM) on LettuceClientConfiguration.builder()");
+        if (!followsEvents(factory)) {
+            lines.add("Lettuce queries the sentinels only when it reconnects, in production and with FAST_FAILOVER");
+            lines.add(
+                    BootVersion.CURRENT.hasReadFromProperty()
+                            ? "Set " + ConnectionProperties.PREFIX
+                                    + "lettuce.read-from=upstream, so that it follows their events"
+                            : "Call readFrom(ReadFrom.UPSTREAM) in a LettuceClientConfigurationBuilderCustomizer bean");
+            lines.add(
+                    "If you create the factory, call readFrom(ReadFrom.UPSTREAM) on LettuceClientConfiguration.builder()");
+        }
         FailoverAdvice.timeoutRemedy(factory).ifPresent(lines::add);
         return lines;
     }
 
     private static List<String> hints(LettuceFactory factory) {
-        return factory.settings() instanceof LettucePoolingClientConfiguration
+        return !followsEvents(factory) && factory.settings() instanceof LettucePoolingClientConfiguration
                 ? List.of("If the application uses transactions, also set " + ConnectionProperties.PREFIX
                         + "lettuce.pool.enabled=false: failed ones can exhaust the pool")
                 : List.of();

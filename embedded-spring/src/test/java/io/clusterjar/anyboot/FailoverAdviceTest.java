@@ -22,6 +22,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,18 @@ class FailoverAdviceTest {
         application.failOver(master -> {});
         isolation.close();
 
-        assertThat(application.adviceFor(timeout())).contains(TIMEOUT, topology == Cluster.class ? PERIOD : READ_FROM);
+        assertThat(application.advice()).contains(TIMEOUT, topology == Cluster.class ? PERIOD : READ_FROM);
+    }
+
+    /** The restart resets the connection, and Lettuce can find the new master before the report is built. */
+    @Test
+    void shouldNameBothSettingsWhenLettuceHasReconnectedAfterAPowerLoss() {
+        start(lettuce(Sentinel.class));
+        application.failOver(master -> master.crash(CrashMode.POWER_LOSS)).restart();
+        application.writeWithRetry();
+
+        assertThat(application.adviceFor(timeout())).contains(TIMEOUT, READ_FROM);
+        assertThat(application.advice()).isEmpty();
     }
 
     @ParameterizedTest
@@ -125,13 +137,16 @@ class FailoverAdviceTest {
 
     /** Lettuce does not resend a command that it has queued for the old master. */
     @Test
-    void shouldNameTheTimeoutAfterARefreshOnlyWhenACommandHasWaited() {
+    void shouldNameTheTimeoutAfterARecoveryOnlyWhenACommandHasWaited() {
         start(lettuce(Cluster.class));
         application.failOver(ClusterNode::crash);
         refreshTopology();
+        assertThat(application.advice()).as("before the recovery").contains(TIMEOUT, PERIOD, "nodeFilter");
+        application.write();
 
         assertThat(application.advice()).isEmpty();
         assertThat(application.adviceFor(timeout())).contains(TIMEOUT);
+        assertThat(application.adviceFor(new TimeoutException())).contains(TIMEOUT);
     }
 
     @Test
@@ -146,6 +161,7 @@ class FailoverAdviceTest {
                     .isNotNull();
         });
         refreshTopology();
+        application.write();
 
         assertThat(application.advice()).contains(TIMEOUT);
     }
@@ -202,18 +218,20 @@ class FailoverAdviceTest {
         await.until("its replica is promoted", replica::isMaster);
 
         assertThat(application.advice()).isEmpty();
+        assertThat(application.adviceFor(new TimeoutException())).isEmpty();
         assertThat(application.adviceFor(timeout()))
                 .as("after a failed first connect")
                 .contains(PERIOD);
     }
 
     @Test
-    void shouldNameOnlyTheRetryWhenTheFactoryFollowsTheSentinels() {
+    void shouldNameTheTimeoutWhenTheFactoryFollowsTheSentinels() {
         start(ReportedApplication.readingFromUpstream(lettuce(Sentinel.class)));
         application.failOver(ClusterNode::pause);
 
-        assertThat(application.advice()).isEmpty();
-        assertThat(application.adviceFor(timeout())).contains("untilAsserted").doesNotContain(READ_FROM);
+        assertThat(application.adviceFor(timeout()))
+                .contains(TIMEOUT, "untilAsserted")
+                .doesNotContain(READ_FROM);
     }
 
     /** The old master redirects the client. */
@@ -222,6 +240,8 @@ class FailoverAdviceTest {
         start(lettuce(Cluster.class));
         application.failOver(
                 master -> master.deployment().replicasOf(master).get(0).execute("CLUSTER", "FAILOVER"));
+        application.deployment().await().fastForward().converged();
+        application.writeWithRetry();
 
         assertThat(application.advice()).isEmpty();
     }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.CrashMode;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.anyboot.Application.Client;
 import io.clusterjar.anyboot.ReportedApplication.Cluster;
 import io.clusterjar.anyboot.ReportedApplication.Sentinel;
+import io.lettuce.core.TimeoutOptions;
+import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -16,12 +21,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.springframework.boot.SpringBootVersion;
+import org.springframework.data.redis.connection.RedisClusterConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /** Fails a test in a failover, applies what its report names, and requires success. The rows run in parallel. */
 @Tag("slow")
@@ -31,11 +40,14 @@ class RepairFromReportTest {
     private static final String ADAPTIVE = "lettuce.cluster.refresh.adaptive=true";
     private static final String READ_FROM = "lettuce.read-from=upstream";
 
+    /** Not a property: the application creates its factory, which no property reaches. */
+    private static final String OWN_FACTORY = "own factory";
+
     private static final boolean HAS_READ_FROM = SpringBootVersion.getVersion().compareTo("3.5") > 0;
-    private static final boolean IS_ADAPTIVE_BY_DEFAULT =
-            !ClusterTopologyRefreshOptions.DEFAULT_ADAPTIVE_REFRESH_TRIGGERS.isEmpty();
 
     private static final Pattern PROPERTY = Pattern.compile("Set " + Application.PREFIX + "([\\w.-]+=\\w+)");
+    private static final Pattern PERIOD_IN_CODE =
+            Pattern.compile("(?s)creates the factory.*enablePeriodicRefresh\\(Duration.ofSeconds\\((\\d+)\\)\\)");
     private static final String CUSTOMIZER =
             "readFrom(ReadFrom.UPSTREAM) in a LettuceClientConfigurationBuilderCustomizer";
 
@@ -45,14 +57,24 @@ class RepairFromReportTest {
     private enum Fault {
         CRASH,
         ISOLATION,
-        PAUSE;
+        PAUSE,
+        SCOPED_ISOLATION,
+        SCOPED_PAUSE,
+        SCOPED_POWER_LOSS;
 
-        void inject(ClusterNode master) {
-            switch (this) {
+        io.clusterjar.Fault inject(ClusterNode master) {
+            return switch (this) {
                 case CRASH -> master.crash();
-                case ISOLATION -> master.deployment().network().isolate(master);
-                case PAUSE -> master.pause();
-            }
+                case ISOLATION, SCOPED_ISOLATION ->
+                    master.deployment().network().isolate(master);
+                case PAUSE, SCOPED_PAUSE -> master.pause();
+                case SCOPED_POWER_LOSS -> master.crash(CrashMode.POWER_LOSS);
+            };
+        }
+
+        /** Returns true if a try-with-resources statement ends the fault before the report is built. */
+        boolean isScoped() {
+            return name().startsWith("SCOPED_");
         }
     }
 
@@ -68,18 +90,18 @@ class RepairFromReportTest {
     private final ExecutorService commands = Executors.newCachedThreadPool();
 
     private static List<Row> table() {
-        List<String> periodUnlessAdaptive = IS_ADAPTIVE_BY_DEFAULT ? List.of() : List.of(PERIOD);
-        List<String> defaultsAtCrash = IS_ADAPTIVE_BY_DEFAULT ? List.of(TIMEOUT) : List.of(TIMEOUT, PERIOD);
         return List.of(
-                new Row(Cluster.class, Fault.CRASH, List.of(), defaultsAtCrash),
-                new Row(Cluster.class, Fault.CRASH, List.of(TIMEOUT), periodUnlessAdaptive),
+                new Row(Cluster.class, Fault.CRASH, List.of(), List.of(TIMEOUT, PERIOD)),
+                new Row(Cluster.class, Fault.CRASH, List.of(TIMEOUT), List.of(PERIOD)),
                 new Row(Cluster.class, Fault.CRASH, List.of(PERIOD), List.of(TIMEOUT)),
-                new Row(Cluster.class, Fault.CRASH, List.of(ADAPTIVE), List.of(TIMEOUT)),
                 new Row(Cluster.class, Fault.CRASH, List.of(TIMEOUT, ADAPTIVE), List.of()),
                 new Row(Cluster.class, Fault.ISOLATION, List.of(), List.of(TIMEOUT, PERIOD)),
                 new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT), List.of(PERIOD)),
                 new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT, ADAPTIVE), List.of(PERIOD)),
                 new Row(Cluster.class, Fault.ISOLATION, List.of(TIMEOUT, PERIOD), List.of()),
+                new Row(Cluster.class, Fault.SCOPED_PAUSE, List.of(), List.of(TIMEOUT, PERIOD)),
+                new Row(Cluster.class, Fault.SCOPED_ISOLATION, List.of(), List.of(TIMEOUT, PERIOD)),
+                new Row(Cluster.class, Fault.ISOLATION, List.of(OWN_FACTORY, PERIOD), List.of(PERIOD, TIMEOUT)),
                 new Row(Cluster.class, Fault.PAUSE, List.of(PERIOD), List.of(TIMEOUT)),
                 new Row(Cluster.class, Fault.PAUSE, List.of(ADAPTIVE), List.of(TIMEOUT, PERIOD)),
                 new Row(
@@ -92,6 +114,7 @@ class RepairFromReportTest {
                 new Row(Sentinel.class, Fault.CRASH, List.of(READ_FROM), List.of()),
                 new Row(Sentinel.class, Fault.ISOLATION, List.of(), List.of(TIMEOUT, READ_FROM)),
                 new Row(Sentinel.class, Fault.ISOLATION, List.of(READ_FROM), List.of()),
+                new Row(Sentinel.class, Fault.SCOPED_POWER_LOSS, List.of(TIMEOUT), List.of(READ_FROM)),
                 new Row(Sentinel.class, Fault.PAUSE, List.of(TIMEOUT), List.of(READ_FROM)));
     }
 
@@ -108,13 +131,13 @@ class RepairFromReportTest {
 
     private void repair(Row row) {
         List<String> settings = new ArrayList<>(row.settings());
+        String advice = row.missing().isEmpty() ? "" : adviceOfFailedTest(row);
         if (!row.missing().isEmpty()) {
-            String advice = adviceOfFailedTest(row);
             assertThat(settingsIn(advice)).as(advice).containsExactlyInAnyOrderElementsOf(row.missing());
             assertThat(advice).contains("untilAsserted");
             settings.addAll(settingsIn(advice));
         }
-        try (ReportedApplication application = start(row, settings)) {
+        try (ReportedApplication application = start(row, settings, advice)) {
             application.failOver(row.fault()::inject);
             application.writeWithRetry();
 
@@ -124,12 +147,16 @@ class RepairFromReportTest {
 
     /** The write precedes the failover, so that no topology refresh can make it succeed by chance. */
     private String adviceOfFailedTest(Row row) {
-        try (ReportedApplication application = start(row, row.settings())) {
+        try (ReportedApplication application = start(row, row.settings(), "")) {
             List<Throwable> failure = new ArrayList<>();
-            Consumer<ClusterNode> fault = row.fault()::inject;
+            List<io.clusterjar.Fault> injected = new ArrayList<>();
+            Consumer<ClusterNode> fault = master -> injected.add(row.fault().inject(master));
             application.failOver(fault.andThen(master -> failure.add(catchThrowable(
                     () -> commands.submit(application::write).get(PATIENCE_SECONDS, TimeUnit.SECONDS)))));
             assertThat(failure).doesNotContainNull();
+            if (row.fault().isScoped()) {
+                injected.get(0).close();
+            }
             return application.adviceFor(failure.get(0));
         }
     }
@@ -145,16 +172,39 @@ class RepairFromReportTest {
     }
 
     /** A later setting replaces an earlier one. */
-    private static ReportedApplication start(Row row, List<String> settings) {
+    private static ReportedApplication start(Row row, List<String> settings, String advice) {
         Application application = new Application(Client.LETTUCE, row.topology());
         for (String setting : settings) {
-            if (setting.equals(READ_FROM) && !HAS_READ_FROM) {
+            if (setting.equals(OWN_FACTORY)) {
+                application.with(context -> context.registerBean(
+                        "redisConnectionFactory",
+                        LettuceConnectionFactory.class,
+                        () -> ownFactory(context.getBean(RedisDeployment.class), advice)));
+            } else if (setting.equals(READ_FROM) && !HAS_READ_FROM) {
                 ReportedApplication.readingFromUpstream(application);
             } else {
                 application.redis(setting.split("=")[0], setting.split("=")[1]);
             }
         }
         return ReportedApplication.start(application);
+    }
+
+    /** Returns a factory with only the settings that the advice names for code. */
+    private static LettuceConnectionFactory ownFactory(RedisDeployment deployment, String advice) {
+        var settings = LettuceClientConfiguration.builder();
+        if (advice.contains("commandTimeout")) {
+            settings.commandTimeout(Duration.ofSeconds(2));
+        }
+        Matcher period = PERIOD_IN_CODE.matcher(advice);
+        if (period.find()) {
+            settings.clientOptions(ClusterClientOptions.builder()
+                    .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
+                            .enablePeriodicRefresh(Duration.ofSeconds(Long.parseLong(period.group(1))))
+                            .build())
+                    .timeoutOptions(TimeoutOptions.enabled())
+                    .build());
+        }
+        return new LettuceConnectionFactory(new RedisClusterConfiguration(deployment.addresses()), settings.build());
     }
 
     @AfterEach

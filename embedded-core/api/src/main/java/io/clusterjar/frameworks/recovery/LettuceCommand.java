@@ -3,7 +3,7 @@ package io.clusterjar.frameworks.recovery;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A command that Lettuce has sent, and that has no reply yet. */
+/** A command that Lettuce has sent or queued, and that has no reply yet. */
 record LettuceCommand(Reflected command) {
     private static final Pattern BLOCKING = Pattern.compile("XREAD.*|B[LRZ]M?POP.*|BLMOVE|WAIT.*");
     private static final Pattern NOT_A_POLL =

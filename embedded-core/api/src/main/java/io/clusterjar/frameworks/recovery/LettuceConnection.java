@@ -85,7 +85,7 @@ final class LettuceConnection {
     /** Returns true if a command that has not timed out waits for a reconnect. */
     boolean hasQueuedCommand() {
         return endpoint.field("disconnectedBuffer").elements().stream()
-                .anyMatch(command -> !command.call("isDone").isTrue());
+                .anyMatch(command -> !new LettuceCommand(command).isAbandoned());
     }
 
     int reconnects() {
