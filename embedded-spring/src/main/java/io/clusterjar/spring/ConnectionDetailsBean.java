@@ -44,7 +44,7 @@ final class ConnectionDetailsBean {
             topology.put("getNodes", nodes(type, info.entryPoints()));
         }
         if (info.mode() == DeploymentMode.SENTINEL) {
-            topology.put("getMaster", info.masterName());
+            topology.put("getMaster", ConnectionProperties.masterName(info, environment));
             topology.putAll(settings(info.sentinelCredentials()));
         }
         details.put("get" + member, Proxies.returning(nested(type, member), topology));

@@ -72,7 +72,7 @@ final class ConnectionFactoryConfig {
     void redirectTo(RedisDeployment deployment, ListableBeanFactory beans, Environment environment) {
         RedisConfiguration own = reaches(current, deployment) ? ignoredBean(deployment, beans) : current;
         if (own != null) {
-            RedisConfiguration replacement = create(deployment, own);
+            RedisConfiguration replacement = create(deployment, own, environment);
             fields.setPropertyValue("configuration", replacement);
             if (replacement instanceof RedisStandaloneConfiguration) {
                 fields.setPropertyValue("standaloneConfig", replacement);
@@ -149,8 +149,9 @@ final class ConnectionFactoryConfig {
     }
 
     /** Returns a configuration for the deployment that keeps the other settings of {@code own}. */
-    private static RedisConfiguration create(RedisDeployment deployment, RedisConfiguration own) {
-        RedisConfiguration created = topologyOf(ConnectionInfo.of(deployment), own);
+    private static RedisConfiguration create(
+            RedisDeployment deployment, RedisConfiguration own, Environment environment) {
+        RedisConfiguration created = topologyOf(ConnectionInfo.of(deployment), own, environment);
         ClientLogin login = loginOf(own).validIn(deployment);
         ((WithAuthentication) created).setUsername(login.credentials().user());
         ((WithAuthentication) created)
@@ -161,7 +162,7 @@ final class ConnectionFactoryConfig {
         return created;
     }
 
-    private static RedisConfiguration topologyOf(ConnectionInfo info, RedisConfiguration own) {
+    private static RedisConfiguration topologyOf(ConnectionInfo info, RedisConfiguration own, Environment environment) {
         List<SeedAddress> seeds = info.seeds();
         if (info.mode() == DeploymentMode.CLUSTER) {
             RedisClusterConfiguration cluster = new RedisClusterConfiguration();
@@ -173,7 +174,7 @@ final class ConnectionFactoryConfig {
         }
         if (info.mode() == DeploymentMode.SENTINEL) {
             RedisSentinelConfiguration sentinel = new RedisSentinelConfiguration();
-            sentinel.master(info.masterName());
+            sentinel.master(ConnectionProperties.masterName(info, environment));
             info.sentinels().forEach(node -> sentinel.addSentinel(new RedisNode(node.host(), node.port())));
             ClientCredentials credentials = info.sentinelCredentials();
             sentinel.setSentinelUsername(credentials.user());

@@ -15,6 +15,7 @@ import java.util.Map;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
@@ -100,6 +101,19 @@ final class ConnectionProperties {
         return info;
     }
 
+    /** Returns the application's {@code sentinel.master} if the deployment has that master, and otherwise the first. */
+    static String masterName(ConnectionInfo info, Environment environment) {
+        if (info.masterNames().size() == 1) {
+            return info.masterName();
+        }
+        try {
+            String own = environment.getProperty(PREFIX + "sentinel.master", "").strip();
+            return info.masterNames().contains(own) ? own : info.masterName();
+        } catch (IllegalArgumentException e) {
+            return info.masterName(); // A placeholder that is circular, or that only production can resolve.
+        }
+    }
+
     private static void putAddresses(
             Map<String, Object> properties,
             RedisDeployment deployment,
@@ -118,7 +132,7 @@ final class ConnectionProperties {
         if (cluster) {
             properties.put(PREFIX + "cluster.nodes", SeedAddress.join(",", info.seeds()));
         } else if (info.mode() == DeploymentMode.SENTINEL) {
-            properties.put(PREFIX + "sentinel.master", info.masterName());
+            properties.put(PREFIX + "sentinel.master", masterName(info, environment));
             properties.put(PREFIX + "sentinel.nodes", SeedAddress.join(",", info.sentinels()));
             putCredentials(properties, environment, "sentinel.", info.sentinelCredentials());
         }

@@ -49,7 +49,7 @@ final class DeploymentBeans {
         if (defaults != ClientDefaults.NONE) {
             ConnectionProperties.addClientDefaults(context.getEnvironment().getPropertySources());
             if (OptionalTypes.has("io.lettuce.core.RedisClient")) {
-                LettuceDefaults.register(beans, deployment);
+                LettuceDefaults.register(beans, deployment, context.getEnvironment());
             }
         }
         if (OptionalTypes.has("org.springframework.boot.context.event.ApplicationFailedEvent")) {

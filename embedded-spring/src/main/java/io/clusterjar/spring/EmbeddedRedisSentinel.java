@@ -31,7 +31,8 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>The application uses the first of {@link #masters}. See {@link EmbeddedRedisCluster} for inheritance and context
+ * <p>The application uses the master that its {@code spring.data.redis.sentinel.master} names, or the first of
+ * {@link #masters} if the deployment has no such master. See {@link EmbeddedRedisCluster} for inheritance and context
  * caching. A class can have only one annotation from this package.
  *
  * @since 0.1.0
@@ -43,7 +44,7 @@ import java.lang.annotation.Target;
 @LocksContext
 @RequiresSpring
 public @interface EmbeddedRedisSentinel {
-    /** The master names. One master is started for each name, and the application uses the first. */
+    /** The master names. One master is started for each name. */
     String[] masters() default {"mymaster"};
 
     /** The number of replicas per master, at least 0. */

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration.LettuceClientConfigurationBuilder;
 import org.springframework.util.ClassUtils;
 
@@ -29,7 +30,7 @@ final class LettuceDefaults {
 
     private LettuceDefaults() {}
 
-    static void register(ConfigurableListableBeanFactory beans, RedisDeployment deployment) {
+    static void register(ConfigurableListableBeanFactory beans, RedisDeployment deployment, Environment environment) {
         DeploymentMode mode = DeploymentMode.of(deployment);
         if (mode == DeploymentMode.CLUSTER
                 && !register(beans, "LettuceClientOptionsBuilderCustomizer", LettuceDefaults::dropReplacedMasters)) {
@@ -37,7 +38,7 @@ final class LettuceDefaults {
         }
         register(beans, "ClientResourcesBuilderCustomizer", builder -> {
             if (mode == DeploymentMode.SENTINEL) {
-                followSuccessor((ClientResources.Builder) builder, deployment);
+                followSuccessor((ClientResources.Builder) builder, deployment, environment);
             }
         });
     }
@@ -55,9 +56,10 @@ final class LettuceDefaults {
         }
     }
 
-    private static void followSuccessor(ClientResources.Builder builder, RedisDeployment redis) {
-        MasterSuccessor successor =
-                new MasterSuccessor(redis, ConnectionInfo.of(redis).masterName(), null);
+    private static void followSuccessor(
+            ClientResources.Builder builder, RedisDeployment redis, Environment environment) {
+        MasterSuccessor successor = new MasterSuccessor(
+                redis, ConnectionProperties.masterName(ConnectionInfo.of(redis), environment), null);
         builder.reconnectDelay(() -> Delay.exponential(Duration.ZERO, MAX_RECONNECT_DELAY, 2, TimeUnit.MILLISECONDS))
                 .socketAddressResolver(MappingSocketAddressResolver.create((HostAndPort address) ->
                         HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));

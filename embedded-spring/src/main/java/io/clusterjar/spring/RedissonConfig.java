@@ -70,7 +70,7 @@ final class RedissonConfig {
         if (!reaches) {
             addresses = info.entryPoints();
             if (mode == Mode.SENTINEL) {
-                servers.setPropertyValue("masterName", info.masterName());
+                servers.setPropertyValue("masterName", ConnectionProperties.masterName(info, environment));
             }
             if (servers.isWritableProperty("natMapper")) { // It maps to production addresses.
                 Object defaults = BeanUtils.instantiateClass(servers.getWrappedClass());
