@@ -56,7 +56,10 @@ class ChangedMachineTest {
             site.machines.set(2, site.start(2));
             site.awaitPlacement();
             client.waitingForMajority().incr("{" + key + "}count");
-            site.machines.get(masterMachine(site, key)).close();
+            int master = masterMachine(site, key);
+            if (master != 2) { // the restarted copy can win the election that follows its return
+                site.machines.get(master).close();
+            }
             assertThat(site.machines.get(2).client().execute("JSON.GET", key)).isEqualTo("7");
             assertThat(site.machines.get(2).client().get("{" + key + "}count")).isEqualTo("3");
         }
