@@ -92,18 +92,18 @@ public final class LazyLogger implements System.Logger {
         failure.printStackTrace(System.err);
     }
 
-    /** Reports a failure that affects all loggers. The JVM initialises this class once, so it is reported once. */
+    private static boolean reportIfAnyLoggerFails() {
+        try {
+            System.getLogger("io.clusterjar").log(Level.WARNING, "A log message was lost; see standard error");
+            return false;
+        } catch (Throwable e) { // an error here would make CommonFailure unusable
+            report(e);
+            return true;
+        }
+    }
+
+    /** Reports a failure that affects all loggers. The JVM initialises this class once, at the first failure. */
     private static final class CommonFailure {
         static final boolean IS_REPORTED = reportIfAnyLoggerFails();
-
-        private static boolean reportIfAnyLoggerFails() {
-            try {
-                System.getLogger("io.clusterjar").log(Level.WARNING, "A log message was lost; see standard error");
-                return false;
-            } catch (Throwable e) { // an error here would make this class unusable
-                report(e);
-                return true;
-            }
-        }
     }
 }
