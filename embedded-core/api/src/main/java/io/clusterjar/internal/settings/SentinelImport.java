@@ -192,6 +192,10 @@ public final class SentinelImport {
         return renameRules.unchecked(master(name, 0).renames());
     }
 
+    boolean hasSeveralMasters() {
+        return masters.size() > 1;
+    }
+
     /** Returns true if the files have settings for this master. */
     boolean monitors(String name) {
         return masters.size() == 1 || masters.containsKey(name);

@@ -39,8 +39,9 @@ public final class UncheckedSentinelSettings {
         String option = own.isEmpty() ? UncheckedSettings.passwordOption(nodeOptions) : own;
         UncheckedLogin login = new UncheckedLogin(
                 Link.MONITORING, file.line(master, "auth-user"), file.line(master, "auth-pass"), nodes.defaultUser());
-        found.addAll(login.compareWith(new Actual(user, password, option, !own.isEmpty())));
-        found.addAll(file.uncheckedRenames(master));
+        String prefix = file.hasSeveralMasters() ? "master " + master + ": " : "";
+        login.compareWith(new Actual(user, password, option, !own.isEmpty())).forEach(text -> found.add(prefix + text));
+        file.uncheckedRenames(master).forEach(text -> found.add(prefix + text));
     }
 
     /** Compares the files with the login that the sentinels use for each other. */

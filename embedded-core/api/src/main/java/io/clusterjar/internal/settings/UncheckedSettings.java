@@ -63,7 +63,11 @@ final class UncheckedSettings {
         if (options.setsPassword()) {
             return "password(..)";
         }
-        return options.sets(ConfigKey.REQUIREPASS) ? "config(\"requirepass\", ..)" : "";
+        if (!options.sets(ConfigKey.REQUIREPASS)) {
+            return "";
+        }
+        // A later config("masterauth", ..) hides which of the two the test has called.
+        return (options.sets(ConfigKey.MASTERAUTH) ? "password(..) or " : "") + "config(\"requirepass\", ..)";
     }
 
     static String missing(String cause, String directives) {

@@ -120,6 +120,25 @@ class UncheckedSettingsTest {
     }
 
     @Test
+    void shouldNameTheMasterThatLacksALineWhenTheFileHasSeveral() throws IOException {
+        String sentinels = "sentinel auth-pass shop hush;sentinel monitor stock 10.0.0.2 6379 2";
+
+        assertThat(warningOf(files(LOGIN, sentinels)))
+                .contains("master stock: ")
+                .doesNotContain("master shop");
+    }
+
+    @Test
+    void shouldNamePasswordWhenTheTestAlsoSetsTheLoginOfTheReplicas() throws IOException {
+        assertThat(warningOf(
+                        files(USERS + ";" + REPLICA_LOGIN, "sentinel auth-user shop copy;sentinel auth-pass shop hush")
+                                .password("hush-app")
+                                .config("masteruser", "watch")
+                                .config("masterauth", "hush-watch")))
+                .contains("password(..)");
+    }
+
+    @Test
     void shouldWarnWhenAClusterLacksTlsOnItsBus() throws IOException {
         assertThat(warningOf(EmbeddedCluster.builder().configFile(write("redis.conf", TLS + ";tls-replication yes"))))
                 .contains("tls-cluster yes");
