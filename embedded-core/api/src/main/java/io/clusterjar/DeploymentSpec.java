@@ -19,7 +19,6 @@ import io.clusterjar.internal.launch.StartupClasses;
 import io.clusterjar.internal.managed.ManagedOptions;
 import io.clusterjar.internal.process.ExternalServerException;
 import io.clusterjar.internal.process.ProcessClusterFormation;
-import io.clusterjar.internal.settings.AnnouncedAddresses;
 import io.clusterjar.internal.settings.CertificateCopies;
 import io.clusterjar.internal.settings.Certificates;
 import io.clusterjar.internal.settings.EngineOptions;
@@ -230,8 +229,7 @@ public final class DeploymentSpec {
             if (copies != null) {
                 resolved = resolved.with(copies::resolve);
             }
-            resolved = MachineAddresses.applyTo(
-                    resolved, sentinels == null ? "" : sentinels.shape().option("announce-ip"));
+            resolved = MachineAddresses.applyTo(resolved, sentinels);
             RedisDeployment deployment = start(
                     resolved,
                     formation(),
@@ -351,9 +349,7 @@ public final class DeploymentSpec {
                 }
             }
             if (resolved.definitions().get(0).kind() != NodeDefinition.Kind.EXTERNAL) {
-                StartChecks.warnOfUncheckedSettings(resolved, sentinels);
-                StartChecks.checkFiles(resolved, shape.replicasPerMaster() > 0);
-                AnnouncedAddresses.check(shape, resolved, sentinels);
+                StartChecks.checkOwnServers(shape, resolved, sentinels);
             }
         } catch (RuntimeException e) {
             runtime.close();

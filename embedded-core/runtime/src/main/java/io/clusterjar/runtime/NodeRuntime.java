@@ -2,7 +2,6 @@ package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.port.net.LocalHosts;
 import io.clusterjar.engine.port.time.RandomSource;
 import io.clusterjar.engine.port.time.SeededRandom;
 import io.clusterjar.engine.port.time.Skippable;
@@ -383,11 +382,6 @@ public abstract class NodeRuntime implements AutoCloseable {
     /** Returns true if a node listens on the address, or has done so. */
     public final boolean hasListenedAt(Address address) {
         return registry().isKnown(address);
-    }
-
-    /** Keeps connections to these hosts on the virtual network. Called before the first node starts. */
-    public final void useLocalHosts(LocalHosts hosts) {
-        registry.setLocalHosts(hosts);
     }
 
     final ListenerRegistry registry() {

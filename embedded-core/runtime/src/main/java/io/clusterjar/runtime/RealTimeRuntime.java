@@ -2,6 +2,7 @@ package io.clusterjar.runtime;
 
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.net.CloseCause;
+import io.clusterjar.engine.port.net.LocalHosts;
 import io.clusterjar.engine.util.CleanupSteps;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.engine.util.SafeLog;
@@ -148,6 +149,11 @@ public final class RealTimeRuntime extends NodeRuntime {
     @Override
     boolean isProduction() {
         return production;
+    }
+
+    /** Keeps connections to these hosts on the virtual network. Called before the first node starts. */
+    public void useLocalHosts(LocalHosts hosts) {
+        registry().setLocalHosts(hosts);
     }
 
     /** Lets the nodes notice stalls as a server does, and stops them from calling {@link System#gc()}. */

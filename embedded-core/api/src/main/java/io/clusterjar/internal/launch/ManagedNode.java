@@ -328,15 +328,11 @@ public final class ManagedNode {
         current = new Incarnation(newHost, newInstance, newMonitor);
         clock.attach(newHost.clock());
 
-        redisInstance = newInstance instanceof RedisInstance launched ? launched : null;
+        redisInstance = newInstance instanceof RedisInstance redis ? redis : null;
 
         failure = null;
         lastExit = null;
-        Address bound = newInstance.address();
-        String host = definition().announcedLocalHost();
-        RedisInstance redis = redisInstance;
-        addresses.onLaunched(
-                bound, host != null && redis != null && redis.listensAt(new Address(host, bound.port())) ? host : null);
+        addresses.onLaunched(newInstance, definition().announcedLocalHost());
         state = State.RUNNING;
         if (loadHeld) {
             setLoadHeld(true);

@@ -1,5 +1,7 @@
 package io.clusterjar.internal.launch;
 
+import io.clusterjar.engine.node.RedisInstance;
+import io.clusterjar.engine.node.ServerInstance;
 import io.clusterjar.engine.port.net.Address;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,9 +39,13 @@ public final class NodeAddresses {
         startAddress = startAddress.withPort(port);
     }
 
-    /** Records the address that a new incarnation has bound. */
-    void onLaunched(Address bound, @Nullable String newAnnouncedHost) {
-        announcedHost = newAnnouncedHost;
+    /** Records the address that a new incarnation has bound, and its announced host if it listens there. */
+    void onLaunched(ServerInstance instance, @Nullable String host) {
+        Address bound = instance.address();
+        boolean listens = host != null
+                && instance instanceof RedisInstance redis
+                && redis.listensAt(new Address(host, bound.port()));
+        announcedHost = listens ? host : null;
         startAddress = bound;
         address = bound;
     }

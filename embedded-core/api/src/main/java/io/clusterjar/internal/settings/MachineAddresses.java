@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up the {@link LocalHosts} of a test deployment that binds more than loopback, and applies them to its servers.
@@ -36,10 +37,8 @@ public final class MachineAddresses {
     /**
      * Returns a copy whose servers know the machine's hosts and listen on all of them that {@code bind} lists. Returns
      * the argument for an edge machine, and if all servers bind only loopback.
-     *
-     * @param sentinelHost the {@code announce-ip} of the sentinels, or an empty string
      */
-    public static LaunchSpec applyTo(LaunchSpec launch, String sentinelHost) {
+    public static LaunchSpec applyTo(LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
         Set<String> named = new LinkedHashSet<>();
         for (NodeDefinition definition : launch.definitions()) {
             named.addAll(boundBeyondLoopback(definition.config()));
@@ -50,7 +49,7 @@ public final class MachineAddresses {
         ServerConfig nodes = launch.definitions().get(0).config();
         named.add(nodes.text(ConfigKey.CLUSTER_ANNOUNCE_IP));
         named.add(nodes.text(ConfigKey.REPLICA_ANNOUNCE_IP));
-        named.add(sentinelHost);
+        named.add(sentinels == null ? "" : sentinels.shape().option("announce-ip"));
         Set<String> warnings = new LinkedHashSet<>();
         LocalHosts local = lookUp(named, warnings);
         LaunchSpec applied = launch.with(config -> {

@@ -7,6 +7,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.EngineLimits;
+import io.clusterjar.internal.launch.ClusterLayout;
 import io.clusterjar.internal.launch.HostFiles;
 import io.clusterjar.internal.launch.LaunchSpec;
 import io.clusterjar.internal.launch.NodeDefinition;
@@ -58,8 +59,15 @@ public final class StartChecks {
         }
     }
 
+    /** Checks the files and the addresses of the servers that a deployment starts itself. */
+    public static void checkOwnServers(ClusterLayout shape, LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
+        warnOfUncheckedSettings(launch, sentinels);
+        checkFiles(launch, shape.replicasPerMaster() > 0);
+        AnnouncedAddresses.check(shape, launch, sentinels);
+    }
+
     /** Logs one warning for all settings that the deployment supplies or replaces in the user's files. */
-    public static void warnOfUncheckedSettings(LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
+    private static void warnOfUncheckedSettings(LaunchSpec launch, @Nullable SentinelGroupSpec sentinels) {
         List<String> unchecked =
                 new ArrayList<>(launch.definitions().get(0).config().imported().unchecked());
         if (sentinels != null) {

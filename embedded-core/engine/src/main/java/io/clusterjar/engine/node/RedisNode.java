@@ -109,11 +109,6 @@ public final class RedisNode implements RedisInstance {
         return Objects.requireNonNull(parts.admission);
     }
 
-    /** Lists the nodes of this edge machine at the IP address that it announces, without waiting for their pings. */
-    public void listAtAnnouncedIp(List<String> ids) {
-        cluster().stateMachine().membership().listAtAnnouncedIp(ids);
-    }
-
     private void completeStart(StartupLoader loaded) {
         startupLoader = null;
         started = true;

@@ -100,7 +100,7 @@ final class OwnAddress {
         }
         if (isStarting || !Objects.equals(before, announced)) {
             List<String> ids = own.stream().map(Presence::id).toList();
-            OwnNodes.forEach(nodes, node -> node.listAtAnnouncedIp(ids));
+            OwnNodes.forEach(nodes, node -> node.admission().listAtAnnouncedIp(ids));
         }
     }
 

@@ -10,6 +10,7 @@ import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.site.election.Presence.State;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,11 @@ public final class Admission {
                 overdue
                         ? UNDECIDED + " The machine of this node has not finished its start"
                         : "LOADING Redis is loading the dataset in memory");
+    }
+
+    /** Lists the nodes of this machine at the IP address that it announces, without waiting for their pings. */
+    public void listAtAnnouncedIp(List<String> ids) {
+        cluster.stateMachine().membership().listAtAnnouncedIp(ids);
     }
 
     /** Stores the home. A full disk must not stop the node. */
