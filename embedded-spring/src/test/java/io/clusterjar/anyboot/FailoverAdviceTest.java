@@ -21,6 +21,7 @@ import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -88,7 +89,12 @@ class FailoverAdviceTest {
     @Test
     void shouldNameBothSettingsWhenLettuceHasReconnectedAfterAPowerLoss() {
         start(lettuce(Sentinel.class));
-        application.failOver(master -> master.crash(CrashMode.POWER_LOSS)).restart();
+        ClusterNode old = application.failOver(master -> master.crash(CrashMode.POWER_LOSS));
+        EmbeddedSentinel redis = (EmbeddedSentinel) application.deployment();
+        // Lettuce asks one sentinel, which could still name the old master.
+        redis.await().fastForward().untilAsserted(() -> assertThat(redis.sentinels())
+                .allMatch(it -> it.masterNamed("mymaster").equals(Optional.of(application.master()))));
+        old.restart();
         application.writeWithRetry();
 
         assertThat(application.adviceFor(timeout())).contains(TIMEOUT, READ_FROM);
