@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A machine that prints its health. The arguments are the directory, {@code bind}, the peers, and then
@@ -15,8 +16,6 @@ import java.util.concurrent.TimeUnit;
 final class ReportingMachine {
     static final String HEALTH = "health: ";
     static final String CLEAN = "ready [] []";
-
-    private static String printed = "";
 
     private ReportingMachine() {}
 
@@ -36,17 +35,17 @@ final class ReportingMachine {
             options.tls(Path.of(args[4]));
         }
         EdgeRedis edge = options.start();
+        AtomicReference<String> printed = new AtomicReference<>("");
         var unused = Executors.newSingleThreadScheduledExecutor()
-                .scheduleWithFixedDelay(() -> print(edge.health()), 0, 50, TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(() -> print(edge.health(), printed), 0, 50, TimeUnit.MILLISECONDS);
         if (System.in.read() < 0) { // the test has ended
             Runtime.getRuntime().halt(0);
         }
     }
 
-    private static void print(EdgeHealth health) {
+    private static void print(EdgeHealth health, AtomicReference<String> printed) {
         String text = (health.isReady() ? "ready " : "not ready ") + health.reasonCodes() + " " + health.reasons();
-        if (!text.equals(printed)) {
-            printed = text;
+        if (!text.equals(printed.getAndSet(text))) {
             System.out.println(HEALTH + text);
         }
     }
