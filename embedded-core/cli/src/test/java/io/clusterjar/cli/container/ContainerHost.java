@@ -5,6 +5,7 @@ import static io.clusterjar.testing.OptionalProgram.MOUNT;
 
 import io.clusterjar.testing.Namespace;
 import io.clusterjar.testing.OtherJvm;
+import io.clusterjar.testing.Poll;
 import io.clusterjar.testing.RedisCli;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,13 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** Two linked network namespaces: a host that runs servers, and a container that runs {@code redis-cli}. */
 final class ContainerHost implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int POLL_MS = 50;
 
     private final Path scratch;
     private final Path log;
@@ -94,32 +96,26 @@ final class ContainerHost implements AutoCloseable {
     }
 
     /** Repeats a command until its output meets the condition, and returns that output. */
-    String await(String server, int port, String command, Predicate<String> condition)
-            throws IOException, InterruptedException {
+    String await(String server, int port, String command, Predicate<String> condition) throws Exception {
         return poll(command + " at port " + port, () -> call(server, port, command), condition);
     }
 
     /** Waits until a process of the host has printed the text. */
-    void awaitLog(String text) throws IOException, InterruptedException {
-        poll("the text " + text, this::log, output -> output.contains(text));
+    void awaitLog(String text) throws Exception {
+        poll("the log (" + text + ")", this::log, output -> output.contains(text));
     }
 
-    private interface Source {
-        String read() throws IOException, InterruptedException;
-    }
-
-    private String poll(String subject, Source source, Predicate<String> condition)
-            throws IOException, InterruptedException {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        String output = source.read();
-        while (!condition.test(output)) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("Timed out waiting for " + subject + ": " + output + "\n" + log());
-            }
-            Thread.sleep(POLL_MS);
-            output = source.read();
+    private String poll(String subject, Callable<String> source, Predicate<String> condition) throws Exception {
+        AtomicReference<String> output = new AtomicReference<>("");
+        try {
+            Poll.until(subject + " has the expected output", () -> {
+                output.set(source.call());
+                return condition.test(output.get());
+            });
+        } catch (AssertionError e) {
+            throw new AssertionError(e.getMessage() + ": " + output + "\n" + log(), e);
         }
-        return output;
+        return output.get();
     }
 
     @Override

@@ -90,7 +90,7 @@ class ContainerRecipesTest {
         return IntStream.range(first, first + count).boxed().toList();
     }
 
-    private static void prepare(ContainerHost host, Recipe recipe) throws IOException, InterruptedException {
+    private static void prepare(ContainerHost host, Recipe recipe) throws Exception {
         host.connect();
         if (recipe.host().equals(Recipe.FORWARDED_NAME)) {
             List<String> arguments = new ArrayList<>(List.of(Recipe.HOST_IP));
@@ -100,7 +100,7 @@ class ContainerRecipesTest {
         }
     }
 
-    private static void follow(ContainerHost host, Recipe recipe) throws IOException, InterruptedException {
+    private static void follow(ContainerHost host, Recipe recipe) throws Exception {
         switch (recipe.topology()) {
             case CLUSTER -> followCluster(host, recipe);
             case STANDALONE -> followStandalone(host, recipe);
@@ -109,7 +109,7 @@ class ContainerRecipesTest {
     }
 
     /** The first node owns the key {@code b}. */
-    private static void followCluster(ContainerHost host, Recipe recipe) throws IOException, InterruptedException {
+    private static void followCluster(ContainerHost host, Recipe recipe) throws Exception {
         String name = recipe.host();
         int seed = FIRST_NODE + 1;
         for (int port : nodes(recipe)) {
@@ -129,8 +129,7 @@ class ContainerRecipesTest {
     }
 
     /** With a host name, replies also have the IP address, which clients do not use. */
-    private static void assertClusterHosts(ContainerHost host, Recipe recipe, List<Integer> ports)
-            throws IOException, InterruptedException {
+    private static void assertClusterHosts(ContainerHost host, Recipe recipe, List<Integer> ports) throws Exception {
         String ip = recipe.host().equals(Recipe.HOST_IP) ? Recipe.HOST_IP : "127.0.0.1";
         for (int port : ports) {
             for (String command : List.of("CLUSTER SLOTS", "CLUSTER SHARDS", "CLUSTER NODES")) {
@@ -146,7 +145,7 @@ class ContainerRecipesTest {
         }
     }
 
-    private static void followStandalone(ContainerHost host, Recipe recipe) throws IOException, InterruptedException {
+    private static void followStandalone(ContainerHost host, Recipe recipe) throws Exception {
         assertReplicationHosts(host, recipe);
         assertThat(host.call(recipe.host(), FIRST_NODE, "SET b kept")).isEqualTo("OK");
 
@@ -160,8 +159,7 @@ class ContainerRecipesTest {
         assertReplicationHosts(host, recipe);
     }
 
-    private static void assertReplicationHosts(ContainerHost host, Recipe recipe)
-            throws IOException, InterruptedException {
+    private static void assertReplicationHosts(ContainerHost host, Recipe recipe) throws Exception {
         for (int port : nodes(recipe)) {
             assertThat(hostsIn(host.await(recipe.host(), port, "INFO replication", ContainerRecipesTest::isLinked)))
                     .containsExactly(recipe.host());
@@ -169,7 +167,7 @@ class ContainerRecipesTest {
         }
     }
 
-    private static void followSentinel(ContainerHost host, Recipe recipe) throws IOException, InterruptedException {
+    private static void followSentinel(ContainerHost host, Recipe recipe) throws Exception {
         String name = recipe.host();
         assertReplicationHosts(host, recipe);
         for (int port : sentinels(recipe)) {
@@ -184,8 +182,7 @@ class ContainerRecipesTest {
         assertThat(host.call(name, FIRST_NODE + 1, "APPEND b !")).isEqualTo("5");
     }
 
-    private static void assertSentinelHosts(ContainerHost host, Recipe recipe, int master)
-            throws IOException, InterruptedException {
+    private static void assertSentinelHosts(ContainerHost host, Recipe recipe, int master) throws Exception {
         String name = recipe.host();
         for (int port : sentinels(recipe)) {
             host.await(name, port, "INFO sentinel", info -> info.contains(":" + master + ","));

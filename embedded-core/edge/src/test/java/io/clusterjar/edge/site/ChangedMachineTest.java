@@ -7,6 +7,7 @@ import io.clusterjar.RedisModule;
 import io.clusterjar.edge.EdgeClient;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.SentWrite;
+import io.clusterjar.testing.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.clusterjar.edge.site;
 
 import io.clusterjar.edge.EdgeClient;
+import io.clusterjar.testing.Poll;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

@@ -3,6 +3,7 @@ package io.clusterjar.edge.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.testing.Poll;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.testing.Namespace;
 import io.clusterjar.testing.OtherJvm;
+import io.clusterjar.testing.Poll;
 import java.io.BufferedReader;
 import java.net.Socket;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.clusterjar.edge.site;
 import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.testing.FreePorts;
+import io.clusterjar.testing.Poll;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.clusterjar.NodeEngine;
 import io.clusterjar.Storage;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.testing.Poll;
 import io.clusterjar.testing.RealRedis;
 import io.clusterjar.testing.RealServer;
 import io.clusterjar.testing.RespClient;

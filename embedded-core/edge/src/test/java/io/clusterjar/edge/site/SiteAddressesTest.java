@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.edge.site.NetworkedSite.Machine;
 import io.clusterjar.edge.site.NetworkedSite.Network;
+import io.clusterjar.testing.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

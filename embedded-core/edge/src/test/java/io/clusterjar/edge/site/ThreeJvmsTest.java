@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.testing.Namespace;
 import io.clusterjar.testing.OtherJvm;
+import io.clusterjar.testing.Poll;
 import io.clusterjar.testing.RedisCli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -9,6 +9,7 @@ import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.TlsDirectory;
 import io.clusterjar.runtime.tls.CertificateAuthority;
 import io.clusterjar.runtime.tls.Credentials;
+import io.clusterjar.testing.Poll;
 import io.clusterjar.testing.RespClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
