@@ -232,6 +232,11 @@ final class NetworkedSite implements AutoCloseable {
             }
         }
 
+        /** Removes this machine's log lines that contain the text. */
+        void removeFromLog(String text) {
+            log.removeIf(line -> line.startsWith("m" + number + ": ") && line.contains(text));
+        }
+
         void terminate() throws InterruptedException {
             Objects.requireNonNull(jvm).toHandle().destroy();
             awaitExit();

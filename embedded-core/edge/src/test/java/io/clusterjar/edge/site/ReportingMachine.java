@@ -5,6 +5,7 @@ import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class ReportingMachine {
     static final String HEALTH = "health: ";
     static final String CLEAN = "ready [] []";
+    static final Duration NODE_TIMEOUT = Duration.ofMillis(1500);
 
     private ReportingMachine() {}
 
@@ -27,7 +29,7 @@ final class ReportingMachine {
                 .peers(args[2].split(",", -1))
                 .replicas(2)
                 .confirmReplies(true)
-                .config("cluster-node-timeout", "1500");
+                .config("cluster-node-timeout", Long.toString(NODE_TIMEOUT.toMillis()));
         if (!args[3].isEmpty()) {
             options.config("cluster-announce-ip", args[3]);
         }

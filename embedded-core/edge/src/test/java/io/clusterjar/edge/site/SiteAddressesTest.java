@@ -137,9 +137,9 @@ class SiteAddressesTest {
             for (Machine machine : machines) {
                 Poll.until("all are ready", () -> machines.stream().allMatch(each -> each.health.startsWith("ready")));
                 machine.terminate();
+                machine.removeFromLog("WRONG_DIRECTORY"); // only the earlier release may report it
                 machine.start();
             }
-            site.log.removeIf(line -> line.contains("WRONG_DIRECTORY")); // of the earlier release
             awaitCleanSite();
             failOver(machines.get(1));
         });
@@ -257,8 +257,8 @@ class SiteAddressesTest {
         Poll.until("health names the cause", () -> reporter.health.contains(cause));
         assertThat(reporter.health).startsWith("not ready").contains("MISCONFIGURED", remedy);
         Poll.until("all machines run", () -> machines.stream().noneMatch(machine -> machine.health.isEmpty()));
-        long endNs = System.nanoTime() + 4_500_000_000L;
-        Poll.until("the others have had time", () -> {
+        long endNs = System.nanoTime() + 3 * ReportingMachine.NODE_TIMEOUT.toNanos();
+        Poll.until("three node timeouts have passed", () -> {
             for (Machine machine : machines.subList(1, 3)) {
                 assertThat(site.send(machine, PORT, "CLUSTER INFO")).contains("cluster_slots_assigned:0");
             }
