@@ -92,7 +92,7 @@ public final class Server {
         return bound.isWildcard() ? bound.connectable() : bound;
     }
 
-    /** Returns the host under which a master lists this replica, if that is a local host. Otherwise returns its own. */
+    /** Returns the host that the node announces if it listens there, or else the host that it is bound to. */
     public String announcedHost() {
         return managedNode.addresses().announced().host();
     }

@@ -251,7 +251,10 @@ public record SentinelLayout(List<String> names, int replicas, List<Integer> quo
         return -1;
     }
 
-    /** A role holds the loopback address. The host that its node announced may have left the machine since. */
+    /**
+     * Returns true if a sentinel's saved address is that of the role's node. A role stores the loopback address, and a
+     * sentinel the announced one, which may have changed since. For an announced address, only the ports are compared.
+     */
     private static boolean isAt(SavedRole role, InstanceAddress address) {
         return role.address().equals(new Address(address.ip(), address.port()).toString())
                 || (!new Address(address.hostname(), address.port()).isLoopback()

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which address a machine announces: the entry of the peers at which its own nodes answer. Neither {@code bind}
  * nor the interfaces identify that address, because a host can have several, or be behind NAT. If its name resolves
- * differently on the other machines, their answer counts. Loopback is never announced, and {@code cluster-announce-ip}
- * takes precedence. Used by one thread at a time.
+ * differently on the other machines, it announces the address that they resolve. Loopback is never announced, and
+ * {@code cluster-announce-ip} takes precedence. Used by one thread at a time.
  */
 final class OwnAddress {
     private final ClusterSettings settings;
@@ -87,7 +87,7 @@ final class OwnAddress {
             obstacle = warning;
         } else if (isUsable(reached) || bindsOneIp || (unresolved.isEmpty() && !hasOtherHost(peers))) {
             mayJoin = true;
-        } else if (found != null && !mayJoin) { // whether loopback will do depends on those names
+        } else if (found != null && !mayJoin) { // an unresolved peer may be on another host
             obstacle = ReasonCode.MACHINE_MISSING.because(Planner.FOUNDING_WAITS + MissingPeer.describe(unresolved));
         }
         boolean isStarting = own.stream().anyMatch(node -> node.state() != Presence.State.ADMITTED);
@@ -125,7 +125,7 @@ final class OwnAddress {
             }
         }
         if (candidates.isEmpty() && announced != null && !peers.contains(announced)) {
-            candidates.add(announced); // no other machine answers, so their last answer still counts
+            candidates.add(announced); // no other machine replies, so keep the address that they listed
         }
         candidates.removeIf(each -> each.port() != found.port() || peers.contains(each) || Hosts.isLoopback(each));
         return Objects.requireNonNullElse(search(List.copyOf(candidates), own), found);
@@ -233,7 +233,7 @@ final class OwnAddress {
         return warning;
     }
 
-    /** Returns an address with which the site cannot work, or null. A site that exists is joined in any case. */
+    /** Returns why the site cannot work with its addresses, or null. Also lets the machine join an existing site. */
     @Nullable
     Reason check(Observation seen, Map<Address, Server> local) {
         mayJoin |= seen.isFounded();
