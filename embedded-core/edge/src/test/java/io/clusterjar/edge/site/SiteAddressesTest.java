@@ -264,6 +264,14 @@ class SiteAddressesTest {
             }
             return System.nanoTime() - endNs > 0;
         });
+        if (reporter == machines.get(0)) { // only it knows the cause, so the others must at least name it
+            for (Machine machine : machines.subList(1, 3)) {
+                Poll.until(
+                        "the others report the first machine as missing",
+                        () -> machine.health.contains("MACHINE_MISSING")
+                                && machine.health.contains(reporter.address()));
+            }
+        }
     }
 
     /** Requires right addresses from every node as soon as health is clean. */
