@@ -18,7 +18,7 @@ final class RealDeployment {
     private RealDeployment() {}
 
     static void start(ContainerHost host, Recipe recipe, List<Integer> nodes, List<Integer> sentinels, int timeoutMs)
-            throws IOException, InterruptedException {
+            throws Exception {
         boolean cluster = recipe.topology() == Topology.CLUSTER;
         for (int port : nodes) {
             List<String> lines = new ArrayList<>(List.of("repl-diskless-sync-delay 0", "repl-ping-replica-period 1"));
@@ -48,8 +48,7 @@ final class RealDeployment {
         }
     }
 
-    private static void createCluster(ContainerHost host, Recipe recipe, List<Integer> nodes)
-            throws IOException, InterruptedException {
+    private static void createCluster(ContainerHost host, Recipe recipe, List<Integer> nodes) throws Exception {
         List<String> command = new ArrayList<>(List.of(RedisCli.binary(), "--cluster", "create"));
         String ip = recipe.host().equals(Recipe.HOST_IP) ? Recipe.HOST_IP : "127.0.0.1";
         nodes.forEach(port -> command.add(ip + ":" + port));
