@@ -553,7 +553,7 @@ final class EventLoop implements NetworkLoop {
         firstFailed = host;
     }
 
-    private void terminateFailed() {
+    void terminateFailed() {
         boolean outOfMemory = false;
         while (firstFailed != null && !outOfMemory) {
             NodeHost host = firstFailed;

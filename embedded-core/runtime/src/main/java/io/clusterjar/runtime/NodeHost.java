@@ -485,6 +485,13 @@ public final class NodeHost implements SocketOwner {
         }
     }
 
+    /** Terminates a node that has failed now, instead of at the end of the iteration. Called at a safepoint. */
+    public void terminateIfFailed() {
+        if (failure != null) {
+            loop.terminateFailed();
+        }
+    }
+
     /** Terminates a failed node. Can be called again if it throws {@code OutOfMemoryError}. */
     void terminateFailed() {
         Throwable cause = Objects.requireNonNull(failure);

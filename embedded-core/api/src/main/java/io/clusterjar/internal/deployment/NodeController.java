@@ -282,6 +282,7 @@ public final class NodeController implements Resettable {
             if (relocations != null) {
                 relocations.returnAll();
             }
+            deployment.servers().forEach(node -> launcher.lifecycle().stopIfFailed(node.managedNode()));
             deployment.servers().stream()
                     .filter(node -> node.state() == NodeState.DOWN)
                     .forEach(down::add);

@@ -85,6 +85,7 @@ public final class NodeFaults {
                 Fault disk = inject(node, fault);
                 yield new HealedBy(fault, () -> {
                     disk.close();
+                    node.deployment().launcher().lifecycle().stopIfFailed(node.managedNode());
                     if (node.isDownWithoutFault()) {
                         restart(node);
                     }

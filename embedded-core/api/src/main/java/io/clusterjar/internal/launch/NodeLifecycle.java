@@ -221,6 +221,15 @@ public final class NodeLifecycle {
         }
     }
 
+    /** Stops a node that has failed in the current iteration, and would count as up until the end of it. */
+    public void stopIfFailed(ManagedNode managedNode) {
+        runtime.ifOpen(() -> {
+            if (!managedNode.isDown()) {
+                managedNode.host().terminateIfFailed();
+            }
+        });
+    }
+
     /** Kills a node like SIGKILL. */
     public void crash(ManagedNode managedNode) {
         terminate(managedNode, NodeHost::kill, EventKind.CRASHED);
