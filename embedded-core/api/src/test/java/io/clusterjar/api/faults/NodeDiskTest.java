@@ -17,6 +17,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeDiskTest {
@@ -61,6 +62,25 @@ class NodeDiskTest {
 
             assertThat(cluster.node(1).state()).isEqualTo(NodeState.DOWN);
             assertThat(cluster.node(2).state()).isEqualTo(NodeState.DOWN);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, DOWN", "2000, RUNNING"})
+    void shouldStopAReplicaWhenAWriteArrivesBeforeItHasRetriedItsAof(long pauseMs, NodeState expected) {
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().replicas(1).config("appendonly", "yes").startStepped(1)) {
+            Fault full = redis.node(1).disk().full();
+            redis.node(0).execute("INCR", "visits");
+            redis.clock().advance(Duration.ofSeconds(1));
+            assertThat(redis.node(1).state()).isEqualTo(NodeState.RUNNING);
+
+            full.close();
+            redis.clock().advance(Duration.ofMillis(pauseMs));
+            redis.node(0).execute("INCR", "visits");
+            redis.clock().advance(Duration.ofSeconds(1));
+
+            assertThat(redis.node(1).state()).isEqualTo(expected);
         }
     }
 
