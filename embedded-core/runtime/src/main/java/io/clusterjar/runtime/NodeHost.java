@@ -485,7 +485,7 @@ public final class NodeHost implements SocketOwner {
         }
     }
 
-    /** Terminates a node that has failed now, instead of at the end of the iteration. Called at a safepoint. */
+    /** If this node has failed, terminates the failed nodes of its loop at once. Called at a safepoint. */
     public void terminateIfFailed() {
         if (failure != null) {
             loop.terminateFailed();

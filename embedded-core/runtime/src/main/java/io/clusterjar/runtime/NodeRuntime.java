@@ -184,6 +184,7 @@ public abstract class NodeRuntime implements AutoCloseable {
         network.powerOn(endpoint);
         EventLoop leastLoaded = loops().get(0);
         for (EventLoop loop : loops()) {
+            loop.terminateFailed(); // otherwise a failure of the node's previous incarnation would stop the new one
             if (loop.hosts.size() < leastLoaded.hosts.size()) {
                 leastLoaded = loop;
             }

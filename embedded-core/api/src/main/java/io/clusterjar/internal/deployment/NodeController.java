@@ -282,7 +282,6 @@ public final class NodeController implements Resettable {
             if (relocations != null) {
                 relocations.returnAll();
             }
-            deployment.servers().forEach(node -> launcher.lifecycle().stopIfFailed(node.managedNode()));
             deployment.servers().stream()
                     .filter(node -> node.state() == NodeState.DOWN)
                     .forEach(down::add);
@@ -342,5 +341,6 @@ public final class NodeController implements Resettable {
         faults.healNetwork();
         faults.healDisksAndClocks(keepClock);
         deployment.servers().forEach(this::resume);
+        deployment.servers().forEach(node -> launcher.lifecycle().stopIfFailed(node.managedNode()));
     }
 }

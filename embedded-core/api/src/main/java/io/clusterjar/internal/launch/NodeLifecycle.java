@@ -221,7 +221,7 @@ public final class NodeLifecycle {
         }
     }
 
-    /** Stops a node that has failed in the current iteration, and would count as up until the end of it. */
+    /** Marks a failed node as down at once. Otherwise it counts as running until the loop's iteration ends. */
     public void stopIfFailed(ManagedNode managedNode) {
         runtime.ifOpen(() -> {
             if (!managedNode.isDown()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.Chaos;
 import io.clusterjar.ChaosSpec;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.Fault;
 import io.clusterjar.NodeState;
 import io.clusterjar.access.Handles;
 import io.clusterjar.internal.launch.Launcher;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A disk error stops a node at the end of the event loop's iteration. Here the fault is healed in that iteration. */
+/** A disk error stops a node at the end of the event loop's iteration. These tests act before that iteration ends. */
 class HealingFailedNodeTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -32,7 +33,7 @@ class HealingFailedNodeTest {
             strings = {
                 "@0s+1s fail-fsync node-1",
                 "@0s+1s full-disk node-1",
-                "@0s+1s fail-fsync node-1; @0s+9s skew node-2 offset=1s"
+                "@0s+1s fail-fsync node-1; @0s+9s skew node-2 offset=1s" // the plan outlasts the step
             })
     void shouldRestartTheNodeWhenItsStepEnds(String plan) {
         launcher.after(SECOND, this::failNode);
@@ -68,6 +69,42 @@ class HealingFailedNodeTest {
         cluster.clock().advance(SECOND);
 
         assertRestarted();
+    }
+
+    @Test
+    void shouldKeepRunningWhenRestarted() {
+        healAfterFailure(() -> cluster.node(0).restart());
+
+        assertRestarted();
+    }
+
+    @Test
+    void shouldKeepRunningWhenCrashedAndRestarted() {
+        healAfterFailure(() -> {
+            cluster.node(0).crash();
+            cluster.node(0).restart();
+        });
+
+        assertRestarted();
+    }
+
+    /** The reset clears the events. */
+    @Test
+    void shouldRestartTheNodeWhenReset() {
+        healAfterFailure(cluster::reset);
+
+        assertThat(cluster.node(0).state()).isEqualTo(NodeState.RUNNING);
+        assertThat(cluster.isConverged()).isTrue();
+    }
+
+    private void healAfterFailure(Runnable nextAction) {
+        Fault disk = cluster.node(0).disk().failFsync();
+        launcher.atSafepoint(() -> {
+            failNode();
+            disk.close();
+            nextAction.run();
+        });
+        cluster.clock().advance(SECOND);
     }
 
     private void failNode() {
