@@ -6,7 +6,9 @@ import io.clusterjar.runtime.tcp.TcpPlatform;
 import io.clusterjar.runtime.virtualnet.ListenerRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -71,8 +73,7 @@ public final class PortAllocator {
             for (int tries = 0; tries < MAX_TRIES; tries++) {
                 ServerSocketChannel bound = bindEphemeral(at.host(), rejected);
                 int port = bound.socket().getLocalPort();
-                if (reserve(at.host(), port)
-                        && (!withBus || reserved.reserve(new Address(at.host(), port + Address.BUS_PORT_OFFSET), ""))) {
+                if (reserve(at.host(), port) && (!withBus || reserveBusPort(at.host(), port))) {
                     return bound;
                 }
                 rejected.add(bound);
@@ -93,7 +94,7 @@ public final class PortAllocator {
     private ServerSocketChannel bindEphemeral(String host, List<ServerSocketChannel> rejected) {
         ServerSocketChannel ephemeral = binder.apply(host, 0);
         int port = ephemeral.socket().getLocalPort();
-        if (port <= LAST_PORT) {
+        if (port <= LAST_PORT || !isUnused(host, port - STEP_DOWN)) {
             return ephemeral;
         }
         try {
@@ -102,6 +103,25 @@ public final class PortAllocator {
             return below;
         } catch (UncheckedIOException e) {
             return ephemeral; // the lower port is in use
+        }
+    }
+
+    private boolean reserveBusPort(String host, int clientPort) {
+        int busPort = clientPort + Address.BUS_PORT_OFFSET;
+        return isUnused(host, busPort) && reserved.reserve(new Address(host, busPort), "");
+    }
+
+    /**
+     * Returns true if no socket has the port. A listener cannot detect that: it has {@code SO_REUSEADDR}, so Linux lets
+     * it take a port that another deployment has reserved for a stopped node.
+     */
+    private static boolean isUnused(String host, int port) {
+        InetSocketAddress address = new InetSocketAddress(host, port);
+        try (SocketChannel probe = SocketChannel.open(TcpListener.familyOf(address.getAddress()))) {
+            probe.bind(address);
+            return true;
+        } catch (IOException e) {
+            return false; // the caller tries another port
         }
     }
 
