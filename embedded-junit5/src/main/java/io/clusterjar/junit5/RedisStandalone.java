@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  *     @Test
  *     void forgetsSessionsInTime(UnifiedJedis jedis, ClusterClock clock) {
  *         jedis.setex("session:1", 1800, "alice");
- *         clock.advance(Duration.ofMinutes(30));
+ *         clock.advance(Duration.ofMinutes(31));
  *         assertNull(jedis.get("session:1"));
  *     }
  * }

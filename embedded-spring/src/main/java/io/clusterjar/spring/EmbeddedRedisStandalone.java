@@ -25,7 +25,7 @@ import java.lang.annotation.Target;
  *     @Test
  *     void forgetsSessionsInTime() {
  *         redis.opsForValue().set("session:1", "alice", Duration.ofMinutes(30));
- *         clock.advance(Duration.ofMinutes(30));
+ *         clock.advance(Duration.ofMinutes(31));
  *         assertThat(redis.opsForValue().get("session:1")).isNull();
  *     }
  * }

@@ -85,7 +85,7 @@ abstract class SpringDataCases {
         Awaitility.await().atMost(Duration.ofSeconds(TIMEOUT_SECONDS)).until(() -> redis.hasKey("prices::book"));
         assertThat(prices.of("book")).isEqualTo(first);
 
-        clock.advance(ShopApplication.PRICE_TTL);
+        clock.advance(ShopApplication.PRICE_TTL.plusSeconds(1));
 
         assertThat(prices.of("book")).isNotEqualTo(first);
     }

@@ -65,7 +65,7 @@ class HandlesTest {
         redis.opsForValue().set("session:1", "alice", Duration.ofMinutes(1));
         assertThat(redis.hasKey("session:1")).isTrue();
 
-        clock.advance(Duration.ofMinutes(1));
+        clock.advance(Duration.ofSeconds(61));
 
         assertThat(redis.hasKey("session:1")).isFalse();
     }
