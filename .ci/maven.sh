@@ -10,6 +10,9 @@ esac
 read -r -a words <<<"$command"
 
 export MAVEN_OPTS="${MAVEN_OPTS:--Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1}"
+# When a module's tests end, Surefire restores Maven's system properties. In a parallel build, that can erase those that
+# the Kotlin compiler has just set. The compiler then fails unless this property names an existing directory.
+MAVEN_OPTS+=" -Didea.home.path=."
 
 summary() {
     local files
