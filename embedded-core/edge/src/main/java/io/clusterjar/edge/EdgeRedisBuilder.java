@@ -70,7 +70,7 @@ public final class EdgeRedisBuilder {
     private int machines;
     private @Nullable Integer replicas;
     private int minReplicasToWrite;
-    private boolean confirmReplies;
+    private @Nullable Boolean confirmReplies;
 
     EdgeRedisBuilder(Path directory) {
         this.directory = directory;
@@ -410,10 +410,13 @@ public final class EdgeRedisBuilder {
     }
 
     /**
-     * Makes a master reply only when a majority of the copies has fsynced the data that the reply depends on, and has
-     * acknowledged this master since the request arrived. Every client then gets linearizable reads, writes,
-     * transactions, scripts and blocking commands. The default is false. Use the same value on all machines. A machine
-     * without peers waits for its own fsync, and {@link #start()} rejects the option with {@link #replicaOf}.
+     * Sets whether a master replies only when a majority of the copies has fsynced the data that the reply depends on,
+     * and has acknowledged this master since the request arrived. Every client then gets linearizable reads, writes,
+     * transactions, scripts and blocking commands. A machine without peers waits for its own fsync.
+     *
+     * <p>The default is true, whatever {@code appendfsync} is. With false, a power cut or a failover can lose
+     * acknowledged writes. Use the same value on all machines. A {@linkplain #replicaOf replica of a central server}
+     * confirms nothing, and {@link #start()} rejects true for it.
      *
      * <p>If the master is replaced, or a reply is not confirmed within 10 seconds, the connection is closed and the
      * outcome is unknown. Reads from replicas, pub/sub, the time at which a key expires, statistics such as {@code

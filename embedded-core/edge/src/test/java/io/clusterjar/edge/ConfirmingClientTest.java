@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisErrorException;
+import io.clusterjar.edge.internal.machine.MachineLauncher;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,26 +55,45 @@ class ConfirmingClientTest {
         }
     }
 
-    @Test
-    void shouldFsyncBeforeTheReplyOnASingleMachine() {
-        try (EdgeRedis edge = EdgeRedis.builder(directory)
-                        .config("appendfsync", "no")
-                        .confirmReplies(true)
-                        .start();
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "everysec", "always"})
+    void shouldFsyncBeforeTheReplyOnASingleMachineWhateverItsFsyncPolicy(String policy) throws IOException {
+        Path file = Files.writeString(directory.resolve("redis.conf"), "appendfsync " + policy + "\n");
+        try (EdgeRedis edge = EdgeRedis.builder(directory.resolve("data")).configFile(file).start();
                 Jedis jedis = new Jedis("127.0.0.1", edge.port(), 20_000)) {
             assertThat(jedis.get("k")).isNull();
             jedis.set("k", "1");
             assertThat(jedis.waitAOF(0, 0, 1).getKey()).isEqualTo(1);
             assertThat(edge.client().incr("k")).isEqualTo(2);
+
+            jedis.configSet("appendfsync", "no");
+            jedis.set("k", "3");
+            assertThat(jedis.waitAOF(0, 0, 1).getKey()).isEqualTo(1);
         }
     }
 
     @Test
-    void shouldRefuseTheOptionOnAReplica() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(EdgeRedis.builder(directory)
-                        .replicaOf(Upstream.at("127.0.0.1", 1))
-                        .confirmReplies(true)::start)
-                .withMessageContaining("confirmReplies is not possible with replicaOf");
+    void shouldReplyBeforeTheFsyncWhenConfirmationIsOff() {
+        try (EdgeRedis edge = EdgeRedis.builder(directory)
+                        .config("appendfsync", "no")
+                        .confirmReplies(false)
+                        .start();
+                Jedis jedis = new Jedis("127.0.0.1", edge.port(), 20_000)) {
+            jedis.set("k", "1");
+            assertThat(jedis.waitAOF(0, 0, 1).getKey()).isZero();
+        }
+    }
+
+    @Test
+    void shouldNotConfirmOnAReplicaOfACentralServer() throws IOException {
+        Path file = Files.writeString(directory.resolve("redis.conf"), "replicaof 127.0.0.1 1\n");
+        for (EdgeRedisBuilder replica : List.of(
+                EdgeRedis.builder(directory).replicaOf(Upstream.at("127.0.0.1", 1)),
+                EdgeRedis.builder(directory).configFile(file))) {
+            assertThat(MachineLauncher.configOf(replica.settings()).confirmsReplies()).isFalse();
+            assertThatIllegalArgumentException()
+                    .isThrownBy(replica.confirmReplies(true)::start)
+                    .withMessageContaining("confirmReplies is not possible with replicaOf");
+        }
     }
 }

@@ -76,6 +76,7 @@ class EdgeOptionsTest {
                 "backup-directory=~new backup-interval=6h backup-keep=4",
                 it -> it.backups(file("new"), Duration.ofHours(6), 4));
         examples.put("confirm-replies=true", it -> it.confirmReplies(true));
+        examples.put("confirm-replies=false", it -> it.confirmReplies(false));
         examples.put("peers=a:1,b:1;c:1", it -> it.peers("a:1", "b:1", "c:1"));
         examples.put(
                 "peers=all:1 machines=5 replicas=2 min-replicas-to-write=1",

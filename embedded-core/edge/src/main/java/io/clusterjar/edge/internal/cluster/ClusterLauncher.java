@@ -56,7 +56,7 @@ public final class ClusterLauncher {
                 siteBuilder(cluster).name(settings.name()).version(settings.version());
         Handles.settings(builder).addCompletion(resolved -> resolved.config().outboxLimits(settings.outboxLimits()));
         Handles.settings(builder)
-                .addCompletion(resolved -> resolved.config().confirmsReplies(settings.confirmsReplies()));
+                .addCompletion(resolved -> resolved.config().confirmsReplies(settings.confirmsAsMaster()));
         settings.modules().forEach(builder::modules);
         settings.parameters().forEach(parameter -> builder.config(parameter.getKey(), parameter.getValue()));
         settings.configFiles().forEach(builder::configFile);

@@ -70,7 +70,6 @@ public final class MachineLauncher {
         NodeSettings nodeSettings = Handles.settings(builder);
         nodeSettings.useInProduction(production);
         nodeSettings.addCompletion(resolved -> resolved.config().outboxLimits(settings.outboxLimits()));
-        nodeSettings.addCompletion(resolved -> resolved.config().confirmsReplies(settings.confirmsReplies()));
         MachineLink link = new MachineLink();
         nodeSettings.addCompletion(resolved -> resolved.config().machineLink(link));
         for (Map.Entry<String, String> parameter : settings.parameters()) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters Redis parameters in the order of the calls
  * @param upstream the master of this machine's node, or null
  * @param outboxLimits null if the machine has no outbox
+ * @param confirmReplies null if the option is not set
  */
 public record MachineSettings(
         String name,
@@ -36,7 +37,7 @@ public record MachineSettings(
         @Nullable Path aclFile,
         @Nullable UpstreamSettings upstream,
         @Nullable QueueLimits outboxLimits,
-        boolean confirmsReplies,
+        @Nullable Boolean confirmReplies,
         List<Consumer<EdgeEvent>> listeners) {
 
     public MachineSettings {
@@ -44,6 +45,11 @@ public record MachineSettings(
         parameters = List.copyOf(parameters);
         configFiles = List.copyOf(configFiles);
         listeners = List.copyOf(listeners);
+    }
+
+    /** Returns true if a node that starts as a master, or in a site, confirms its replies. */
+    public boolean confirmsAsMaster() {
+        return confirmReplies == null || confirmReplies;
     }
 
     /** Returns the name and the directory, without the credentials. */

@@ -49,6 +49,8 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         } else {
             configureUpstream(resolved, unused);
         }
+        config.confirmsReplies(
+                settings.confirmsAsMaster() && config.text(ConfigKey.REPLICAOF).isEmpty());
         config.ignoredParameters().forEach((name, reason) -> {
             if (!name.equals(ConfigKey.REPLICAOF.configName())) {
                 unused.add(name + " (" + reason + ")");
@@ -150,7 +152,7 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
             config.set(ConfigKey.TLS_REPLICATION, false);
         }
         UpstreamSettings upstream = settings.upstream();
-        if (settings.confirmsReplies()
+        if (Boolean.TRUE.equals(settings.confirmReplies())
                 && (upstream != null || !config.text(ConfigKey.REPLICAOF).isEmpty())) {
             throw new IllegalArgumentException(
                     "confirmReplies is not possible with replicaOf, because only a master confirms. Remove one of them");

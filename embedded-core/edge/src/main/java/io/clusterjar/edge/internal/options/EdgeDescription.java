@@ -51,8 +51,8 @@ public final class EdgeDescription {
     }
 
     /**
-     * Sets an option. Empty texts and a flag that is false leave it unset. An empty password, ACL or TLS option is an
-     * error, because it usually comes from a variable that was meant to be set.
+     * Sets an option. Empty texts leave it unset. An empty password, ACL or TLS option is an error, because it usually
+     * comes from a variable that was meant to be set.
      *
      * @param label the property, flag or variable as the user typed it
      * @param texts one text, unless the option is repeatable
@@ -69,7 +69,7 @@ public final class EdgeDescription {
         }
         if (given.isEmpty()) {
             empty.put(option.name(), label);
-        } else if (option.kind() != Kind.FLAG || OptionType.FLAG.convert(label, given.get(0)) != null) {
+        } else {
             values.put(option.name(), new Value(option, label, given));
         }
     }
@@ -191,7 +191,7 @@ public final class EdgeDescription {
 
         private void checkCombination() {
             String owner = option.owner();
-            if (owner != null && !has(owner)) {
+            if (!isOff() && owner != null && !has(owner)) {
                 throw new IllegalArgumentException(label + " requires " + labelOf(owner));
             }
             if (option.kind() == Kind.SECRET) {
@@ -254,6 +254,11 @@ public final class EdgeDescription {
 
         <T> T as(OptionType<T> type) {
             return Objects.requireNonNull(type.convert(label, text()));
+        }
+
+        /** Returns true for a flag that is false. */
+        boolean isOff() {
+            return option.kind() == Kind.FLAG && OptionType.FLAG.convert(label, text()) == null;
         }
 
         long positive() {

@@ -183,7 +183,7 @@ public final class EdgeOptions {
                 FLAG,
                 "outboxWaitForFsync",
                 "Keep events until the central server has fsynced them.",
-                (b, v) -> b.outboxWaitForFsync(true));
+                (b, v) -> b.outboxWaitForFsync(!v.isOff()));
     }
 
     private static void setOutboxLimit(EdgeRedisBuilder builder, Value either) {
@@ -214,8 +214,9 @@ public final class EdgeOptions {
                 "confirm-replies",
                 FLAG,
                 "confirmReplies",
-                "Reply only after a majority of the copies has confirmed.",
-                (b, v) -> b.confirmReplies(true));
+                "Reply only after a majority of the copies has fsynced. This is the default. With"
+                        + " --confirm-replies=false, a power cut or a failover can lose acknowledged writes.",
+                (b, v) -> b.confirmReplies(!v.isOff()));
     }
 
     private static void setPeers(EdgeRedisBuilder builder, Value peers) {
@@ -276,7 +277,8 @@ public final class EdgeOptions {
                 ? upstream.tls(ca.file())
                 : upstream.tls(
                         certificate.file(), certificate.with(name + "-tls-key").file(), ca.file());
-        return address.find(name + "-tls-check-host") == null ? upstream : upstream.checkingHostName();
+        Value checksHost = address.find(name + "-tls-check-host");
+        return checksHost == null || checksHost.isOff() ? upstream : upstream.checkingHostName();
     }
 
     private void add(
