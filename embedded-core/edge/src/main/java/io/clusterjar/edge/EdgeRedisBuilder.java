@@ -8,6 +8,7 @@ import io.clusterjar.edge.internal.backup.BackupSchedule;
 import io.clusterjar.edge.internal.backup.Restore;
 import io.clusterjar.edge.internal.cluster.ClusterLauncher;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
+import io.clusterjar.edge.internal.cluster.SiteDirectory;
 import io.clusterjar.edge.internal.machine.DataDirectory;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -386,8 +388,15 @@ public final class EdgeRedisBuilder {
     }
 
     /**
-     * Sets the number of replicas of each master in a cluster. The default is 1. It must be less than the number of
-     * machines, equal on all of them, and cannot change for an existing directory.
+     * Sets the number of replicas of each master in a cluster. It must be less than the number of machines, equal on
+     * all of them, and cannot change once the directory has joined a site.
+     *
+     * <p>The default is the number that the directory has. A new directory gets 2. It gets 1 if the site has two
+     * machines, or if peers on one host are only two ports apart, and 0 if the site has one machine. With one replica,
+     * a shard waits while either copy is away.
+     *
+     * <p>A new machine does not join a site that has another number. Its {@linkplain EdgeRedis#health() health} names
+     * the number to restart it with.
      */
     public EdgeRedisBuilder replicas(int replicas) {
         if (replicas < 0) {
@@ -434,6 +443,16 @@ public final class EdgeRedisBuilder {
     /** Returns null for a machine on its own. */
     @Nullable
     ClusterSettings clusterSettings() {
+        return clusterSettings(() -> new SiteDirectory(settings()).replicas(peers, machines));
+    }
+
+    /** Like {@link #clusterSettings()}, for the nodes of an {@link EdgeSite}, which do not use the directory. */
+    @Nullable
+    ClusterSettings newClusterSettings() {
+        return clusterSettings(() -> ClusterSettings.defaultReplicas(peers, machines));
+    }
+
+    private @Nullable ClusterSettings clusterSettings(IntSupplier unsetReplicas) {
         if (peers.isEmpty()) {
             if (replicas != null || minReplicasToWrite > 0) {
                 throw new IllegalArgumentException("replicas and minReplicasToWrite need peers");
@@ -446,7 +465,7 @@ public final class EdgeRedisBuilder {
                             ? "A restore is not possible at the start of a cluster. Start it empty, and run `clusterjar edge restore`"
                             : "replicaOf is not possible in a cluster. Remove it, or the peers");
         }
-        return new ClusterSettings(peers, machines, replicas == null ? 1 : replicas, minReplicasToWrite);
+        return new ClusterSettings(peers, machines, replicas == null ? unsetReplicas.getAsInt() : replicas, minReplicasToWrite);
     }
 
     MachineSettings settings() {

@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
  * }
  * }</pre>
  *
- * <p>The peers determine only the number of machines, and whether they find each other by name. If any peer is a host
- * name, each machine has the name of its first node, such as {@code node-1}. That name follows the fault
- * {@code address}, and the fault {@code dns} applies to it.
+ * <p>The peers determine only the number of machines, the default number of replicas, and whether the machines find
+ * each other by name. If any peer is a host name, each machine has the name of its first node, such as {@code node-1}.
+ * That name follows the fault {@code address}, and the fault {@code dns} applies to it.
  *
  * <p>The nodes keep their files in memory and listen on free loopback ports, so {@code bind}, {@code port}, {@code tls},
  * {@code http}, {@code backups} and {@code chronicle} do not apply. A node that crashes stays down until the test
@@ -58,7 +58,7 @@ public final class EdgeSite implements AutoCloseable {
      * @throws IllegalArgumentException if the options have no peers
      */
     public static EdgeSite start(EdgeRedisBuilder options) {
-        ClusterSettings declared = Objects.requireNonNull(options, "options").clusterSettings();
+        ClusterSettings declared = Objects.requireNonNull(options, "options").newClusterSettings();
         if (declared == null) {
             throw new IllegalArgumentException("An EdgeSite needs peers(..), which give the number of machines");
         }

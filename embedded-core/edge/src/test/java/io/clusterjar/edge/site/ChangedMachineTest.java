@@ -24,8 +24,8 @@ class ChangedMachineTest {
 
     private final AtomicBoolean hasJson = new AtomicBoolean(true);
 
-    private LoopbackSite newSite() {
-        return new LoopbackSite(directory, machine -> {
+    private LoopbackSite newSite(int replicas) {
+        return new LoopbackSite(directory, replicas, machine -> {
             machine.config("cluster-node-timeout", "1000");
             return hasJson.get() ? machine.modules(RedisModule.JSON) : machine;
         });
@@ -33,7 +33,7 @@ class ChangedMachineTest {
 
     @Test
     void shouldNotConfirmAWriteThatAReplicaCannotApply() throws Exception {
-        try (LoopbackSite site = newSite()) {
+        try (LoopbackSite site = newSite(1)) { // a majority then needs the replica
             site.machines.add(site.start(0));
             site.machines.add(site.start(1));
             hasJson.set(false);
@@ -68,7 +68,7 @@ class ChangedMachineTest {
 
     @Test
     void shouldAdoptAMachineWhosePeersListItInsteadOfADeadOne() throws Exception {
-        try (LoopbackSite site = newSite()) {
+        try (LoopbackSite site = newSite(2)) {
             site.start();
             for (String key : Counters.KEYS) {
                 site.machines.get(0).client().waitingForMajority().set(key, "kept");
@@ -96,13 +96,13 @@ class ChangedMachineTest {
             Poll.until(key + " has a listed replica", () -> portsOf(site, key).size() == 2);
         }
         return Counters.KEYS.stream()
-                .filter(key -> (portsOf(site, key).get(1) - site.port(0)) / 2 == machine)
+                .filter(key -> (portsOf(site, key).get(1) - site.port(0)) / LoopbackSite.PORTS_APART == machine)
                 .findFirst()
                 .orElseThrow();
     }
 
     private static int masterMachine(LoopbackSite site, String key) {
-        return (portsOf(site, key).get(0) - site.port(0)) / 2;
+        return (portsOf(site, key).get(0) - site.port(0)) / LoopbackSite.PORTS_APART;
     }
 
     /** Returns the ports of a key's master and replica. */

@@ -12,23 +12,32 @@ import java.util.function.UnaryOperator;
 /** Three machines in this JVM. Each has its own deployment, so they communicate over real loopback sockets. */
 final class LoopbackSite implements AutoCloseable {
     static final int MACHINES = 3;
-    private static final int NODES = 2 * (MACHINES + 1); // one more for a replacement
+    static final int PORTS_APART = 3;
+    private static final int DEFAULT_REPLICAS = 2;
+    private static final int NODES = PORTS_APART * (MACHINES + 1); // one more for a replacement
 
     final List<EdgeRedis> machines = new ArrayList<>();
     final List<String> peers = new ArrayList<>();
     private final int firstPort = FreePorts.consecutive(NODES);
     private final Path directory;
+    private final int replicas;
     private final UnaryOperator<EdgeRedisBuilder> options;
 
+    /** Creates a site that leaves the number of replicas unset. */
     LoopbackSite(Path directory, UnaryOperator<EdgeRedisBuilder> options) {
+        this(directory, DEFAULT_REPLICAS, options);
+    }
+
+    LoopbackSite(Path directory, int replicas, UnaryOperator<EdgeRedisBuilder> options) {
         this.directory = directory;
+        this.replicas = replicas;
         this.options = options;
         for (int i = 0; i < MACHINES; i++) {
             peers.add("127.0.0.1:" + port(i));
         }
     }
 
-    /** Starts the machines, and waits until each master has a replica in sync. */
+    /** Starts the machines, and waits until each master has its replicas in sync. */
     void start() throws Exception {
         startMachines();
         awaitPlacement();
@@ -41,25 +50,29 @@ final class LoopbackSite implements AutoCloseable {
     }
 
     EdgeRedis start(int machine) {
+        return (replicas == DEFAULT_REPLICAS ? builder(machine) : builder(machine).replicas(replicas)).start();
+    }
+
+    /** Returns the options of a machine, without the number of replicas. */
+    EdgeRedisBuilder builder(int machine) {
         return options.apply(EdgeRedis.builder(directory.resolve("machine-" + machine))
-                        .name("machine-" + machine)
-                        .port(port(machine))
-                        .peers(peers.toArray(String[]::new)))
-                .start();
+                .name("machine-" + machine)
+                .port(port(machine))
+                .peers(peers.toArray(String[]::new)));
     }
 
     void awaitPlacement() throws Exception {
         for (EdgeRedis machine : machines) {
-            Poll.until(machine + " has a master with a replica in sync", () -> {
+            Poll.until(machine + " has a master with its replicas in sync", () -> {
                 List<NodeLine> nodes = nodes(machine);
                 String replication = String.valueOf(machine.client().execute("INFO", "replication"));
                 return nodes.stream().filter(NodeLine::hasSlots).count() == MACHINES
                         && nodes.stream()
                                         .filter(node -> node.flags().contains("slave"))
                                         .count()
-                                == MACHINES
+                                == (long) MACHINES * replicas
                         && replication.contains("role:master")
-                        && replication.contains("state=online");
+                        && replication.lines().filter(line -> line.contains("state=online")).count() == replicas;
             });
         }
     }
@@ -69,7 +82,7 @@ final class LoopbackSite implements AutoCloseable {
     }
 
     int port(int machine) {
-        return firstPort + 2 * machine;
+        return firstPort + PORTS_APART * machine;
     }
 
     @Override

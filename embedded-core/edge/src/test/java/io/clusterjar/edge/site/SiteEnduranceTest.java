@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The machines of a site on real sockets and files, while one of them, and then the majority, stays away. */
 @Tag("slow")
 class SiteEnduranceTest {
-    /** The least that remain: two nodes dial four, or four dial two. */
-    private static final int DIALS_PER_SECOND = 8;
+    /** The least that remain: three nodes dial six, or six dial three. */
+    private static final int DIALS_PER_SECOND = 18;
 
     @Test
     @EnabledOnOs(OS.LINUX)
@@ -36,7 +36,7 @@ class SiteEnduranceTest {
             for (int stopped = 2; stopped > 0; stopped--) {
                 site.machines.remove(stopped).close();
                 int port = site.port(stopped);
-                ports.addAll(List.of(port, port + 1, port + 10_000, port + 10_001));
+                ports.addAll(List.of(port, port + 1, port + 2, port + 10_000, port + 10_001, port + 10_002));
                 for (Failure failure : EnumSet.range(Failure.REFUSED, Failure.REJECTED)) {
                     try (BrokenPeer peer = new BrokenPeer(failure, ports)) {
                         assertThatCode(() -> endurance.assertNoGrowth(

@@ -13,7 +13,9 @@ import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.settings.NodeSettings;
+import java.lang.System.Logger.Level;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Starts the nodes of a machine, each as a cluster of its own without slots. */
@@ -37,7 +39,16 @@ public final class ClusterLauncher {
             requireOwnPort(settings, resolved, cluster);
             announceBoundAddress(resolved);
         });
-        return CertificateRenewal.addTo(Machine.owning(settings, builder.start()));
+        new SiteDirectory(settings).prepareFor(cluster.replicas());
+        Machine machine = CertificateRenewal.addTo(Machine.owning(settings, builder.start()));
+        if (cluster.replicas() == 1 && settings.confirmsAsMaster()) {
+            LazyLogger.of("io.clusterjar.edge")
+                    .log(
+                            Level.WARNING,
+                            settings.name() + ": with one replica, a shard waits while either of its copies is away."
+                                    + " Use a site of three machines with two replicas, which need three ports each");
+        }
+        return machine;
     }
 
     /** Returns the builder of a deployment in memory that has the nodes of all machines. */

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
 public record ClusterSettings(List<Address> peers, int machines, int replicas, int minReplicasToWrite) {
     public static final int MAX_MACHINES = 32;
 
+    /** With three copies, a majority remains while one is away. */
+    private static final int DEFAULT_REPLICAS = 2;
+
     /** The longest time that one observation waits for names. */
     private static final long NAME_WAIT_MS = 500;
 
@@ -38,6 +41,30 @@ public record ClusterSettings(List<Address> peers, int machines, int replicas, i
         for (int i = 0; i < peers.size(); i++) {
             checkPorts(peers.get(i), peers.subList(0, i), replicas);
         }
+    }
+
+    /** Returns the highest number of replicas for which the peers have enough machines and consecutive ports. */
+    static int mostReplicas(List<Address> peers, int machines) {
+        int most = machines - 1;
+        for (Address peer : peers) {
+            most = Math.min(most, Address.MAX_PORT - Address.BUS_PORT_OFFSET - peer.port());
+            for (Address other : peers) {
+                if (other.host().equalsIgnoreCase(peer.host()) && other.port() > peer.port()) {
+                    most = Math.min(most, other.port() - peer.port() - 1);
+                }
+            }
+        }
+        return most;
+    }
+
+    /** Returns the number of replicas of a new site. A lack of ports never leaves several machines without any. */
+    public static int defaultReplicas(List<Address> peers, int machines) {
+        return machines <= 1 ? 0 : Math.max(1, Math.min(DEFAULT_REPLICAS, mostReplicas(peers, machines)));
+    }
+
+    /** Returns the option in the words of Java, of Spring and of the command line. */
+    static String replicasOption(int replicas) {
+        return "replicas(" + replicas + "), clusterjar.edge.replicas=" + replicas + " or --replicas=" + replicas;
     }
 
     private static void checkPorts(Address peer, List<Address> others, int replicas) {

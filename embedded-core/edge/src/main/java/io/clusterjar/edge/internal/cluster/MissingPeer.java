@@ -22,6 +22,8 @@ record MissingPeer(String name, Cause cause, String text) {
         REJECTED,
         /** Is a second address of another peer. */
         ALIAS,
+        /** Has another number of replicas. */
+        OTHER_REPLICAS,
         OTHER_SITE,
         /** Has a copy of another machine's directory. */
         COPY,
@@ -59,7 +61,7 @@ record MissingPeer(String name, Cause cause, String text) {
                     case UNRESOLVED -> ReasonCode.ADDRESS_UNAVAILABLE;
                     case UNREACHABLE, LOADING -> ReasonCode.MACHINE_MISSING;
                     case REJECTED -> ReasonCode.CREDENTIALS;
-                    case ALIAS -> ReasonCode.MISCONFIGURED;
+                    case ALIAS, OTHER_REPLICAS -> ReasonCode.MISCONFIGURED;
                     case OTHER_SITE, COPY, CONTESTED -> ReasonCode.WRONG_DIRECTORY;
                 };
         return code.because(text);

@@ -48,6 +48,9 @@ final class Observer {
     /** The IDs of the nodes that have answered in the current observation, except for known copies. */
     private final List<String> answeringIds = new ArrayList<>();
 
+    /** The machines of the current observation that have another number of replicas. */
+    private final List<SiteIdentity.Misfit> misfits = new ArrayList<>();
+
     Observer(ClusterSettings settings, NodeAccess access) {
         this(settings, access, List::of);
     }
@@ -77,6 +80,7 @@ final class Observer {
         }
         loading = false;
         answeringIds.clear();
+        misfits.clear();
         List<Peer> machines = new ArrayList<>();
         List<NodeReport> reports = new ArrayList<>();
         for (Address address : addresses.stream()
@@ -94,6 +98,7 @@ final class Observer {
                 .thenComparing(Peer::address, ORDER));
         removeAliases(listed, machines, reports, missing);
         removeStrangers(machines, reports, missing);
+        misfits.forEach(misfit -> missing.add(misfit.describe(settings.replicas(), reports)));
         Observation seen = new Observation(machines, reports, missing, loading);
         return updateAdded(seen, addresses) ? observe(own) : seen;
     }
@@ -178,7 +183,9 @@ final class Observer {
                 if (marker == null || marker.firstPort() != first.port()) {
                     throw new IOException("still starting, or not a node of an edge machine on port " + first.port());
                 } else if (marker.nodeCount() != settings.nodeCount()) {
-                    throw new IOException("has replicas=" + (marker.nodeCount() - 1) + ", not " + settings.replicas());
+                    misfits.add(new SiteIdentity.Misfit(
+                            first, marker.nodeCount() - 1, report(node, keys).knowsCluster()));
+                    break;
                 } else if (marker.state() == Peer.State.REMOVED) {
                     return Peer.at(first, settings.nodeCount(), Peer.State.REMOVED);
                 } else if (marker.state() == Peer.State.CLOSING) {

@@ -92,11 +92,16 @@ final class Resizer {
     }
 
     private ResizeGoal addition(Address machine) throws IOException, InterruptedException {
-        for (int polls = 0; Marker.readFromBusyNode(access, machine) == null; polls++) {
+        Marker marker;
+        for (int polls = 0; (marker = Marker.readFromBusyNode(access, machine)) == null; polls++) {
             if (polls == START_POLLS) {
                 throw new IOException("it is not a machine of an edge cluster");
             }
             access.sleep(POLL_MS);
+        }
+        if (marker.nodeCount() != settings.nodeCount()) {
+            throw new IOException("it has replicas=" + (marker.nodeCount() - 1) + ". Restart it with "
+                    + ClusterSettings.replicasOption(settings.replicas()));
         }
         Observation seen = await(now -> nodesOf(now, machine).isEmpty()
                         || !nodesOf(now, machine).stream().allMatch(NodeReport::knowsCluster)

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
+import io.clusterjar.engine.port.net.Address;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -16,6 +17,28 @@ import org.jspecify.annotations.Nullable;
 final class SiteIdentity {
     /** The cause for which a machine of another site counts as missing. */
     static final String STRANGER = "has the directory of another site; correct the peers, or empty that directory";
+
+    /** A machine that has another number of replicas than the observing one, and therefore takes no part. */
+    record Misfit(Address machine, int replicas, boolean knowsCluster) {
+        /** Names the side that has to change. {@code reports} are those of the machines with {@code ownReplicas}. */
+        MissingPeer describe(int ownReplicas, List<NodeReport> reports) {
+            String remedy;
+            if (reports.stream().anyMatch(NodeReport::knowsCluster)) {
+                remedy = knowsCluster
+                        ? "it " + STRANGER
+                        : "restart that machine with " + ClusterSettings.replicasOption(ownReplicas);
+            } else if (knowsCluster) {
+                remedy = "restart this machine with " + ClusterSettings.replicasOption(replicas);
+            } else {
+                remedy = "give all machines the same number, as with "
+                        + ClusterSettings.replicasOption(Math.max(replicas, ownReplicas));
+            }
+            return MissingPeer.at(
+                    machine,
+                    MissingPeer.Cause.OTHER_REPLICAS,
+                    "has replicas=" + replicas + ", not " + ownReplicas + "; " + remedy);
+        }
+    }
 
     private SiteIdentity() {}
 

@@ -22,12 +22,14 @@ import java.util.List;
 
 /** Checks and prepares a machine's directory, which may have been written with other options. */
 public final class DataDirectory {
+    /** The file that describes the topology. */
+    public static final String RECORD = "deployment.conf";
+
     private static final String NODE = "node-1";
     /** The file from which Chronicle storage starts, with or without an AOF. */
     private static final String CHECKPOINT = "checkpoint";
 
     private static final String NODE_TABLE = "nodes.conf";
-    private static final String RECORD = "deployment.conf";
     private static final String DAMAGED_RECORD = RECORD + ".damaged";
     private static final String COPY = "rdb-to-aof.tmp";
     private static final int BUFFER_BYTES = 64 * 1024;

@@ -95,12 +95,13 @@ final class Site implements AutoCloseable {
             reserved.remove(node).close();
             reserved.remove(node + BUS_OFFSET).close();
         }
-        return options.apply(EdgeRedis.builder(directory.resolve(name(machine))))
+        Path own = directory.resolve(name(machine));
+        EdgeRedisBuilder builder = options.apply(EdgeRedis.builder(own))
                 .name(name(machine))
                 .port(port(machine))
-                .peers(IntStream.range(0, peers).mapToObj(this::peer).toArray(String[]::new))
-                .replicas(nodesPerMachine - 1)
-                .start();
+                .peers(IntStream.range(0, peers).mapToObj(this::peer).toArray(String[]::new));
+        // A stored directory has to supply its number of replicas.
+        return (Files.exists(own) ? builder : builder.replicas(nodesPerMachine - 1)).start();
     }
 
     private static String name(int machine) {
