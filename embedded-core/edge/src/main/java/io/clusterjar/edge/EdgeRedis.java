@@ -206,10 +206,15 @@ public final class EdgeRedis implements AutoCloseable {
     /**
      * Gives up the data of all machines that do not answer now, so that the others serve every slot again. Each shard
      * continues from its newest reachable copy, or empty if it has none. <b>This can lose confirmed writes.</b> Call it
-     * only if {@link #health()} names it, and if those machines will not return. Empty their directories before they start
-     * again.
+     * only if {@link #health()} names it, and if the disks of those machines are lost. Start their replacements with empty
+     * directories, and call {@link #addMachine} for each. Replies are confirmed again once a shard has most of its copies.
      *
-     * @throws io.clusterjar.ClusterjarException if a slot is still not served after two minutes
+     * <p>The remaining nodes take new IDs and close their connections. If the other machines were only cut off and return,
+     * neither side changes the data of the other, and health reports {@code SITE_SPLIT} on both. Repeat a call that was
+     * interrupted.
+     *
+     * @throws io.clusterjar.ClusterjarException if a slot is still not served after two minutes, if both sides of a split
+     *     answer, or if a remaining machine runs a release that cannot take new IDs
      * @throws IllegalStateException if this machine has no peers
      * @since 0.1.0
      */

@@ -465,7 +465,8 @@ public final class EdgeRedisBuilder {
                             ? "A restore is not possible at the start of a cluster. Start it empty, and run `clusterjar edge restore`"
                             : "replicaOf is not possible in a cluster. Remove it, or the peers");
         }
-        return new ClusterSettings(peers, machines, replicas == null ? unsetReplicas.getAsInt() : replicas, minReplicasToWrite);
+        return new ClusterSettings(
+                peers, machines, replicas == null ? unsetReplicas.getAsInt() : replicas, minReplicasToWrite);
     }
 
     MachineSettings settings() {

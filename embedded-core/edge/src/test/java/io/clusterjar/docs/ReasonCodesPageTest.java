@@ -201,8 +201,15 @@ class ReasonCodesPageTest {
                 row(
                         "Too few copies of a shard answer to continue without losing confirmed writes",
                         "Slots are unserved",
-                        "Start the missing machines. Only if they are lost, run "
+                        "Check the health of the missing machines, which may only be cut off. Start them, or repair "
+                                + "the network. Only if their disks are lost, run "
                                 + "[`accept-data-loss`](../guides/edge/edge-cluster.md#what-can-be-lost).");
+            case SITE_SPLIT ->
+                row(
+                        "Machines whose loss was accepted have returned, so two sides have different data",
+                        "The other side has more machines",
+                        "[Choose one side](../guides/edge/edge-cluster.md#end-a-split). Back up the other, start its "
+                                + "machines with empty directories, and run `add-machine` for each.");
             case TOO_FEW_MACHINES ->
                 row(
                         "The site has too few machines for all copies of a shard",

@@ -59,7 +59,9 @@ class ConfirmingClientTest {
     @ValueSource(strings = {"no", "everysec", "always"})
     void shouldFsyncBeforeTheReplyOnASingleMachineWhateverItsFsyncPolicy(String policy) throws IOException {
         Path file = Files.writeString(directory.resolve("redis.conf"), "appendfsync " + policy + "\n");
-        try (EdgeRedis edge = EdgeRedis.builder(directory.resolve("data")).configFile(file).start();
+        try (EdgeRedis edge = EdgeRedis.builder(directory.resolve("data"))
+                        .configFile(file)
+                        .start();
                 Jedis jedis = new Jedis("127.0.0.1", edge.port(), 20_000)) {
             assertThat(jedis.get("k")).isNull();
             jedis.set("k", "1");
@@ -90,7 +92,8 @@ class ConfirmingClientTest {
         for (EdgeRedisBuilder replica : List.of(
                 EdgeRedis.builder(directory).replicaOf(Upstream.at("127.0.0.1", 1)),
                 EdgeRedis.builder(directory).configFile(file))) {
-            assertThat(MachineLauncher.configOf(replica.settings()).confirmsReplies()).isFalse();
+            assertThat(MachineLauncher.configOf(replica.settings()).confirmsReplies())
+                    .isFalse();
             assertThatIllegalArgumentException()
                     .isThrownBy(replica.confirmReplies(true)::start)
                     .withMessageContaining("confirmReplies is not possible with replicaOf");

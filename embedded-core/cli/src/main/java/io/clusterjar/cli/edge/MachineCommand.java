@@ -60,8 +60,8 @@ final class MachineCommand implements Callable<Integer> {
                         "accept-data-loss",
                         "",
                         "Serve every slot without the machines that do not answer.",
-                        "This can lose confirmed writes. Run it only if health names it, and those machines will not"
-                                + " return.");
+                        "This can lose confirmed writes. Run it only if health names it, and the disks of those"
+                                + " machines are lost.");
         BackupCommand.addTo(edge, context);
         RestoreCommand.addTo(edge, context);
     }
@@ -86,7 +86,8 @@ final class MachineCommand implements Callable<Integer> {
 
     private static String acceptDataLoss(Upstream member) {
         EdgeCluster.acceptDataLoss(member);
-        return "Every slot is served. Empty the directories of the missing machines before they start again.";
+        return "Every slot is served. Confirmed replies also need most copies of each shard. Start the missing machines"
+                + " with empty directories, and run add-machine for each.";
     }
 
     private MachineCommand withJson() {

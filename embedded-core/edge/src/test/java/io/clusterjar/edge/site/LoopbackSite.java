@@ -50,7 +50,10 @@ final class LoopbackSite implements AutoCloseable {
     }
 
     EdgeRedis start(int machine) {
-        return (replicas == DEFAULT_REPLICAS ? builder(machine) : builder(machine).replicas(replicas)).start();
+        return (replicas == DEFAULT_REPLICAS
+                        ? builder(machine)
+                        : builder(machine).replicas(replicas))
+                .start();
     }
 
     /** Returns the options of a machine, without the number of replicas. */
@@ -72,7 +75,11 @@ final class LoopbackSite implements AutoCloseable {
                                         .count()
                                 == (long) MACHINES * replicas
                         && replication.contains("role:master")
-                        && replication.lines().filter(line -> line.contains("state=online")).count() == replicas;
+                        && replication
+                                        .lines()
+                                        .filter(line -> line.contains("state=online"))
+                                        .count()
+                                == replicas;
             });
         }
     }

@@ -33,7 +33,8 @@ class ReplicaNumberTest {
     void shouldGiveANewDirectoryTwoReplicasIfThePeersHaveRoom(int machines, int portsApart, int replicas) {
         assertThat(replicasOf(firstOf(machines, portsApart))).isEqualTo(replicas);
         assertThat(CapturedLog.lines())
-                .filteredOn(line -> line.matches("WARNING .*waits while either of its copies is away.*three machines.*"))
+                .filteredOn(
+                        line -> line.matches("WARNING .*waits while either of its copies is away.*three machines.*"))
                 .hasSize(replicas == 1 ? 1 : 0);
     }
 
@@ -55,7 +56,8 @@ class ReplicaNumberTest {
     @Test
     @Tag("slow")
     void shouldKeepTheNumberOfASiteThroughDamageAndNameItToAMachineWithANewDisk() throws Exception {
-        try (LoopbackSite site = new LoopbackSite(directory, 1, machine -> machine.config("cluster-node-timeout", "1000"))) {
+        try (LoopbackSite site =
+                new LoopbackSite(directory, 1, machine -> machine.config("cluster-node-timeout", "1000"))) {
             site.start();
             for (String key : Counters.KEYS) {
                 site.machines.get(0).client().set(key, "kept");
@@ -121,7 +123,8 @@ class ReplicaNumberTest {
     }
 
     private static void awaitReason(EdgeRedis machine, String text) throws Exception {
-        Poll.until(machine + " reports: " + text, () -> machine.health().toString().contains(text));
+        Poll.until(
+                machine + " reports: " + text, () -> machine.health().toString().contains(text));
         assertThat(machine.health().reasonCodes()).contains("MISCONFIGURED");
     }
 }

@@ -24,6 +24,7 @@ import io.clusterjar.engine.site.confirmation.Confirmations;
 import io.clusterjar.engine.site.election.Admission;
 import io.clusterjar.engine.site.election.ElectionHost;
 import io.clusterjar.engine.site.election.MasterFeed;
+import io.clusterjar.engine.site.election.Renaming;
 import io.clusterjar.engine.site.election.ReplicaHandshake;
 import io.clusterjar.engine.site.election.ServingCheck;
 import io.clusterjar.engine.site.election.StoredCopy;
@@ -45,6 +46,7 @@ import io.clusterjar.engine.site.slots.SlotOwner;
 import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.engine.site.slots.SlotRequests;
 import io.clusterjar.engine.site.slots.SlotStatus;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -149,6 +151,12 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             engine.env().log().warning("The file with the latest term that this node has followed is damaged");
         }
         started = true;
+        stored.renameMembers(cluster.state());
+        startOver();
+    }
+
+    /** Drops what this copy knows about the others, and holds it until it has compared its position with theirs. */
+    private void startOver() {
         master.reset();
         replica.reset();
         serving.open();
@@ -198,6 +206,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         slots.onTick();
         slotRequests.onTick();
         if (!engine.execution().isSuspended()) { // the AOF lacks the writes of a running script
+            stored.renameMembers(cluster.state());
             if (!replication.isLoading() && (myself().isReplica() || hasShard())) {
                 election.onTick();
             }
@@ -403,6 +412,11 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             case RAISE -> raiseEpoch(Long.parseLong(arguments.get(0)));
             case REJOIN -> rejoin(arguments.get(0));
             case RECONNECT -> replication.reconnect();
+            case RENAME ->
+                rename(
+                        call,
+                        new Renaming(arguments.get(0)),
+                        List.of(arguments.get(1).split(",", -1)));
         }
         update(false);
         advance();
@@ -427,6 +441,21 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             cluster.stateMachine().membership().replicate(node);
             cluster.stateMachine().runDeferred(engine.env().steadyMs());
         }
+    }
+
+    /** Closes all other connections, as a restart does, because a peer checks this node's ID only when it connects. */
+    private void rename(EngineCall call, Renaming renaming, List<String> staying) {
+        if (Renaming.of(cluster.id()).equals(renaming)) {
+            return;
+        } else if (!staying.contains(renaming.memberOf(cluster.id()))) {
+            throw new CommandError("ERR This node is not among those that stay");
+        }
+        List<Connection> others = new ArrayList<>(engine.connections().all());
+        others.remove(call.connection());
+        others.forEach(Connection::kill);
+        stored.rename(cluster, renaming, staying);
+        master.setLost(List.of());
+        startOver();
     }
 
     private void raiseEpoch(long above) {

@@ -43,6 +43,9 @@ final class ClusterDriver {
     /** The node timeouts that gossip and other drivers get before this driver sends FORGET to their nodes. */
     private static final int REMOTE_FORGET_PATIENCE = 3;
 
+    private static final Reason OUTNUMBERED =
+            ReasonCode.SITE_SPLIT.because("the other side has more machines, so clients should not use this one");
+
     /** Receives what the driver does. */
     interface Listener {
         void onStep(Server node, String text, boolean warning);
@@ -67,6 +70,9 @@ final class ClusterDriver {
 
         /** Called after each observation with a difference between the machines' modules, or null. */
         default void onModules(@Nullable Reason problem) {}
+
+        /** Called after each observation with a split in which the other side has more machines, or null. */
+        default void onOutnumbered(@Nullable Reason problem) {}
 
         /** Called after each observation with a resize that the state does not show, or null. */
         default void onResize(@Nullable Reason resize) {}
@@ -160,7 +166,11 @@ final class ClusterDriver {
         Reason failure = execute(plan, seen, local);
         Reason delay = local.isEmpty() ? null : resizes.runRound(seen, plan, own);
         Reason state = plan.pending();
-        if (failure != null) {
+        Split split = observer.split();
+        listener.onOutnumbered(split != null && split.outnumbered() ? OUTNUMBERED : null);
+        if (split != null) { // the remedy for a missing machine would be wrong
+            state = split.reason();
+        } else if (failure != null) {
             state = failure;
         } else if (state != null && delay != null) {
             state = state.and(delay);

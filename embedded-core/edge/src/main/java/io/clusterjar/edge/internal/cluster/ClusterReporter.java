@@ -90,6 +90,11 @@ final class ClusterReporter implements ClusterDriver.Listener {
     }
 
     @Override
+    public void onOutnumbered(@Nullable Reason problem) {
+        report("split", Impact.NOT_READY, problem);
+    }
+
+    @Override
     public void onAddresses(@Nullable Reason problem) {
         report("addresses", Impact.DEGRADED, problem);
     }

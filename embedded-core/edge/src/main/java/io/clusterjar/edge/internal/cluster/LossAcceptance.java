@@ -3,14 +3,22 @@ package io.clusterjar.edge.internal.cluster;
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.site.election.Renaming;
 import io.clusterjar.engine.site.rules.CopyStatus;
+import io.clusterjar.engine.site.rules.Term;
 import io.clusterjar.engine.slot.Slots;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.process.ClusterNodesEntry;
 import java.io.IOException;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Executes the plans that the drivers would follow if every unreachable machine had lost its disk. */
+/**
+ * Executes the plans that the drivers would follow if every unreachable machine had lost its disk. Those machines may
+ * only be cut off, so a {@link Renaming} first makes the reachable ones a site of their own.
+ */
 final class LossAcceptance {
     private static final long ROUND_MS = 500;
     private static final String FAILURE = "Cannot continue without the unreachable machines: ";
@@ -50,9 +58,20 @@ final class LossAcceptance {
         } else if (real.reports().stream().noneMatch(NodeReport::knowsCluster)) {
             throw new ClusterjarException(FAILURE + "no reachable machine has been part of a cluster");
         }
+        for (Peer machine : real.machines()) { // a node that missed the renaming would return on the other side
+            int answering = real.reportsOf(machine).size();
+            if (answering > 0 && answering < machine.nodes().size()) {
+                return "only some nodes of " + machine.address() + " answer. Its health has the cause";
+            }
+        }
+        Renaming unfinished = Split.unfinishedRenaming(real.reports());
+        if (unfinished != null) {
+            return rename(real, unfinished, access);
+        }
         Reason conflict = SiteIdentity.conflict(real.reports());
         if (conflict != null) {
-            throw new ClusterjarException(FAILURE + conflict);
+            Split split = Split.within(real);
+            throw new ClusterjarException(FAILURE + (split == null ? conflict : split.reason()));
         }
         for (MissingPeer machine : real.missing()) {
             if (machine.isRecoverable()) {
@@ -69,6 +88,9 @@ final class LossAcceptance {
         Observation seen = real.withoutTheRest();
         if (seen.lostNodes().isEmpty() && isServed(seen)) {
             return findClusterDown(seen, access);
+        } else if (seen.lostNodes().stream()
+                .anyMatch(node -> !Renaming.isGivenUp(node.id()) && !real.isLost(node.id()))) {
+            return rename(real, newRenaming(real), access);
         }
         Plan plan = Planner.plan(seen, settings.replicas());
         try {
@@ -81,6 +103,40 @@ final class LossAcceptance {
             return String.valueOf(e.getMessage());
         }
         return plan.describe().orElse("a slot has no master");
+    }
+
+    /** Derives the token from the nodes that stay, so that two callers on one side agree, and two sides differ. */
+    private static Renaming newRenaming(Observation seen) {
+        String ids = seen.reports().stream().map(NodeReport::id).sorted().collect(Collectors.joining());
+        return new Renaming(
+                Term.memberOf(UUID.nameUUIDFromBytes(Bytes.utf8(ids)).toString().replace("-", "")));
+    }
+
+    /** Renames all nodes that have reported, and returns what is left to do. */
+    private static String rename(Observation seen, Renaming renaming, NodeAccess access) {
+        String staying = Stream.concat(
+                        seen.reports().stream()
+                                .filter(node -> !Renaming.of(node.id()).equals(renaming))
+                                .map(node -> renaming.memberOf(node.id())),
+                        seen.members().stream() // all nodes must agree, also after an interruption
+                                .filter(node -> Renaming.of(node.id()).equals(renaming))
+                                .map(node -> Term.memberOf(node.id())))
+                .distinct()
+                .collect(Collectors.joining(","));
+        for (NodeReport node : seen.reports()) {
+            try {
+                access.perform(Step.of(node, "", Step.Kind.RENAME, renaming.token(), staying));
+            } catch (IOException e) {
+                if (node.status() == null || String.valueOf(e.getMessage()).contains("ERR syntax error")) {
+                    throw new ClusterjarException(
+                            FAILURE + node.address() + " runs an earlier release, which cannot do that safely."
+                                    + " Upgrade its machine, and repeat the call",
+                            e);
+                }
+                return node.address() + " has not taken its new ID: " + e.getMessage();
+            }
+        }
+        return "the nodes are taking new IDs";
     }
 
     /** A master that was in a minority rejects requests for up to five more seconds. */

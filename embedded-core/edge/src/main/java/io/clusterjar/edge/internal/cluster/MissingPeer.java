@@ -25,6 +25,8 @@ record MissingPeer(String name, Cause cause, String text) {
         /** Has another number of replicas. */
         OTHER_REPLICAS,
         OTHER_SITE,
+        /** Is on the other side of a {@link Split}. */
+        SPLIT,
         /** Has a copy of another machine's directory. */
         COPY,
         /** Has the node IDs of another machine, and may be the original. */
@@ -62,6 +64,7 @@ record MissingPeer(String name, Cause cause, String text) {
                     case UNREACHABLE, LOADING -> ReasonCode.MACHINE_MISSING;
                     case REJECTED -> ReasonCode.CREDENTIALS;
                     case ALIAS, OTHER_REPLICAS -> ReasonCode.MISCONFIGURED;
+                    case SPLIT -> ReasonCode.SITE_SPLIT;
                     case OTHER_SITE, COPY, CONTESTED -> ReasonCode.WRONG_DIRECTORY;
                 };
         return code.because(text);

@@ -45,6 +45,8 @@ final class Observer {
     /** True if a node of the current observation is loading its data. */
     private boolean loading;
 
+    private @Nullable Split split;
+
     /** The IDs of the nodes that have answered in the current observation, except for known copies. */
     private final List<String> answeringIds = new ArrayList<>();
 
@@ -165,12 +167,22 @@ final class Observer {
     /** Treats a machine of another site like one that does not answer. It may have taken the address of one. */
     private void removeStrangers(List<Peer> machines, List<NodeReport> reports, List<MissingPeer> missing) {
         List<NodeReport> strangers = SiteIdentity.strangers(reports, ownIds.get());
+        split = Split.between(machines, reports, strangers);
         for (Peer machine : machines) {
             if (strangers.stream().anyMatch(node -> machine.nodes().contains(node.address()))) {
                 reports.removeIf(node -> machine.nodes().contains(node.address()));
-                missing.add(MissingPeer.at(machine.address(), Cause.OTHER_SITE, SiteIdentity.STRANGER));
+                missing.add(
+                        split == null
+                                ? MissingPeer.at(machine.address(), Cause.OTHER_SITE, SiteIdentity.STRANGER)
+                                : MissingPeer.at(machine.address(), Cause.SPLIT, "is on the other side of a split"));
             }
         }
+    }
+
+    /** Returns the split between this machine and others in the last observation, or null. */
+    @Nullable
+    Split split() {
+        return split;
     }
 
     private Peer read(Address first, List<NodeReport> reports, List<MissingPeer> missing) {
@@ -278,10 +290,12 @@ final class Observer {
     /** Follows the machines that join and leave the cluster, and returns true if it has found another. */
     private boolean updateAdded(Observation seen, Set<Address> known) {
         List<ClusterNodesEntry> members = seen.members();
-        added.removeIf(machine -> members.stream()
-                .map(seen::machineOf)
-                .noneMatch(index ->
-                        index >= 0 && seen.machines().get(index).address().equals(machine)));
+        // The nodes drop the addresses of the other side of a split.
+        added.removeIf(machine -> split == null
+                && members.stream()
+                        .map(seen::machineOf)
+                        .noneMatch(index -> index >= 0
+                                && seen.machines().get(index).address().equals(machine)));
         long nowMs = access.nowMs();
         probedAtMs.values().removeIf(thenMs -> nowMs - thenMs > PROBE_PERIOD_MS);
         boolean found = false;

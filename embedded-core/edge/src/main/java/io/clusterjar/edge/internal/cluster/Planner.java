@@ -34,7 +34,8 @@ final class Planner {
         }
         Reason conflict = SiteIdentity.conflict(seen.reports());
         if (conflict != null) {
-            return Plan.waiting(conflict);
+            Split split = Split.within(seen);
+            return Plan.waiting(split == null ? conflict : split.reason());
         }
         Plan plan = Vacancy.plan(seen)
                 .and(layout(seen, replicas))

@@ -35,6 +35,7 @@ record Step(NodeReport node, Kind kind, List<String> arguments, String event, in
         ABSENT,
         MEMBERS,
         RECONNECT,
+        RENAME,
         YIELD,
         TAKE
     }
@@ -68,6 +69,7 @@ record Step(NodeReport node, Kind kind, List<String> arguments, String event, in
             case ABSENT -> SiteRequest.ABSENT.command(words);
             case MEMBERS -> SiteRequest.MEMBERS.command(words);
             case RECONNECT -> SiteRequest.RECONNECT.command(words);
+            case RENAME -> SiteRequest.RENAME.command(words);
             case YIELD -> SlotRequest.YIELD.command(words);
             case TAKE -> SlotRequest.TAKE.command(words);
         };

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * health, and passes on what only the whole site shows: which nodes are lost, and which are out of everybody's reach.
  */
 final class Vacancy {
-    static final String REMEDY = "If the missing machines will not return, call acceptDataLoss() or run"
+    static final String REMEDY = "The missing machines may only be cut off from this one, and still serve: check their"
+            + " health, and repair the network. Only if their disks are lost, call acceptDataLoss() or run"
             + " `clusterjar edge accept-data-loss`";
 
     private final Observation seen;

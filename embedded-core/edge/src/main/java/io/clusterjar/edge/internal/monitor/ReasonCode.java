@@ -54,6 +54,8 @@ public enum ReasonCode {
     MACHINE_MISSING,
     /** Too few copies answer. Start the missing machines, or accept the loss of their data. */
     QUORUM_LOST,
+    /** Machines whose loss was accepted have returned. Choose one side, and empty the machines of the other. */
+    SITE_SPLIT,
     /** Add a machine. */
     TOO_FEW_MACHINES,
     /** A node of the site answers, but rejects requests. Read the health and the log of its machine. */

@@ -202,7 +202,13 @@ public final class EdgeOptions {
                 NUMBER,
                 "peers",
                 "Number of machines, if the only peer is a DNS name for all of them.");
-        addWithin("peers", "replicas", NUMBER, "replicas", "Replicas of each master. Default: the directory's number, or 2 for a new site of three or more machines.", (b, v) -> b.replicas(v.as(INT)));
+        addWithin(
+                "peers",
+                "replicas",
+                NUMBER,
+                "replicas",
+                "Replicas of each master. Default: the directory's number, or 2 for a new site of three or more machines.",
+                (b, v) -> b.replicas(v.as(INT)));
         addWithin(
                 "peers",
                 "min-replicas-to-write",

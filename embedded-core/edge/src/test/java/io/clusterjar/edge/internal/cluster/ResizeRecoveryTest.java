@@ -60,6 +60,7 @@ class ResizeRecoveryTest {
         try (ResizedSite run = growing(2, 0)) {
             run.addLastMachine();
             run.finish(3, -1);
+            long givenUp = run.site.nodes(2).get(0).keyCount();
             run.crash(2, CrashMode.POWER_LOSS);
             run.site.run(20_000);
             run.site.acceptDataLoss(0);
@@ -69,7 +70,9 @@ class ResizeRecoveryTest {
             run.start(2);
             run.site.run(20_000);
 
-            assertThat(run.site.nodes(2).get(0).keyCount()).isZero();
+            assertThat(run.site.nodes(2).get(0).keyCount()).isEqualTo(givenUp).isPositive();
+            assertThat(run.site.health(2).reasonCodes()).contains("SITE_SPLIT");
+            run.crash(2, CrashMode.PROCESS);
             run.checkData();
         }
     }

@@ -246,6 +246,13 @@ final class SimulatedSite implements AutoCloseable {
         }
     }
 
+    /** Calls the nodes as a driver does: with random delays, and through {@link #beforeCall}. */
+    void acceptDataLossWithDelays(int caller) {
+        try (NodeAccess access = access(caller)) {
+            LossAcceptance.run(settings.get(caller), access);
+        }
+    }
+
     void run(long durationMs) {
         runtime.threads().sleep(Duration.ofMillis(durationMs));
     }
@@ -354,6 +361,11 @@ final class SimulatedSite implements AutoCloseable {
             @Override
             public void onUnconfirmed(Reason problem, Impact impact) {
                 reporter.onUnconfirmed(problem, impact);
+            }
+
+            @Override
+            public void onOutnumbered(Reason problem) {
+                reporter.onOutnumbered(problem);
             }
 
             @Override

@@ -1,5 +1,7 @@
 package io.clusterjar.engine.site.election;
 
+import io.clusterjar.engine.cluster.ClusterAgent;
+import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.persistence.aof.AofStamp;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.port.disk.Disk;
@@ -8,7 +10,10 @@ import io.clusterjar.engine.site.rules.Ballot;
 import io.clusterjar.engine.site.rules.Copy;
 import io.clusterjar.engine.site.rules.CopyPosition;
 import io.clusterjar.engine.site.rules.Term;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a {@link Copy}. The AOF has the position with each batch of writes. The promise is in the {@link PromiseFile},
@@ -23,6 +28,8 @@ public final class StoredCopy implements Copy.Storage, AofStamp.Source {
     private final BooleanSupplier leading;
 
     private boolean loaded;
+    /** The last term that {@link #renameMembers} has seen. */
+    private @Nullable Term checked;
 
     public StoredCopy(Disk disk, AppendOnlyFile aof, Replication replication, BooleanSupplier leading) {
         this.leading = leading;
@@ -48,6 +55,34 @@ public final class StoredCopy implements Copy.Storage, AofStamp.Source {
                 promise == null ? Ballot.NONE : promise);
         loaded = true;
         return promise != null;
+    }
+
+    /**
+     * Gives the members of the term the IDs that they have had since a {@link Renaming}. A crash can separate that from
+     * the change of {@code nodes.conf}, and a partial resync can deliver a term from before it.
+     */
+    public void renameMembers(ClusterState state) {
+        Term term = copy.term();
+        if (term == null || term.equals(checked)) {
+            return;
+        }
+        checked = term;
+        Term renamed = Renaming.of(state.myself().id()).apply(term);
+        if (state.nodes().stream().anyMatch(node -> renamed.members().contains(Term.memberOf(node.id())))) {
+            long offset = Objects.requireNonNull(copy.position()).offset();
+            copy.load(
+                    new CopyPosition(renamed, offset), Objects.requireNonNullElse(PromiseFile.read(disk), Ballot.NONE));
+            sync(); // after a failure, the next start repeats the change
+        }
+    }
+
+    /** Executes a renaming. {@code staying} has the new short IDs of the nodes that are not given up. */
+    public void rename(ClusterAgent cluster, Renaming renaming, List<String> staying) {
+        cluster.state()
+                .renameAll(id -> renaming.idOf(id, staying.contains(renaming.memberOf(id))), Renaming::isGivenUp);
+        cluster.stateMachine().save(true);
+        checked = null;
+        renameMembers(cluster.state());
     }
 
     @Override

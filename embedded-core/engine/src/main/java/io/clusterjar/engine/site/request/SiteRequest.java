@@ -34,7 +34,9 @@ public enum SiteRequest {
     /** {@code NODE_ID}: gives a replica another master. Unlike {@code CLUSTER REPLICATE}, it keeps its position. */
     REJOIN,
     /** Replaces a replica's connection to its master. */
-    RECONNECT;
+    RECONNECT,
+    /** {@code TOKEN IDS}: executes a {@code Renaming}. The IDs are the new short IDs of the nodes that stay. */
+    RENAME;
 
     public static final String UNSUPPORTED = "ERR Unrecognized REPLCONF option";
     /** The error code of {@link #CONFIRM} after a rejected request, which needs no confirmation. */
