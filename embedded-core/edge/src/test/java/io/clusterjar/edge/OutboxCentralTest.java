@@ -209,7 +209,7 @@ class OutboxCentralTest {
     @ParameterizedTest
     @Tag("slow")
     @ValueSource(ints = {0, 1})
-    void shouldLoseEventsInAFailoverOnlyWhenItWaitsForNoReplica(int replicas) throws InterruptedException {
+    void shouldLoseNoEventInAFailover(int replicas) throws InterruptedException {
         try (EmbeddedCluster central =
                 EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             ClusterNode master = central.masterOf(STREAM);
@@ -233,8 +233,8 @@ class OutboxCentralTest {
                 }
                 deliver(edge, 4, 6);
 
-                assertThat(received(replica)).isEqualTo(replicas == 0 ? List.of(0, 1, 4, 5) : range(0, 6));
-                assertThat(edge.outbox().lost()).isEqualTo(replicas == 0 ? 2 : 0);
+                assertThat(received(replica)).isEqualTo(range(0, 6));
+                assertThat(edge.outbox().lost()).isZero();
             }
         }
     }

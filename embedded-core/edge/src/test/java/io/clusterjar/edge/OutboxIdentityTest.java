@@ -121,17 +121,17 @@ class OutboxIdentityTest {
     }
 
     @Test
-    void shouldReportALossWhenItHappenedBetweenTwoStarts() throws InterruptedException {
+    void shouldSendEventsAgainWhenTheyWereLostBetweenTwoStarts() throws InterruptedException {
         try (EdgeRedis edge = start("disk")) {
             deliver(edge, 0, 3);
         }
         master.execute("FLUSHALL");
         try (EdgeRedis edge = start("disk")) {
             deliver(edge, 3, 5);
-            assertThat(edge.outbox().lost()).isEqualTo(3);
+            assertThat(edge.outbox().lost()).isZero();
         }
-        assertThat(received(master)).isEqualTo(range(3, 5));
-        assertThat(fixture.log).singleElement().asString().contains("has lost at least 3 events");
+        assertThat(received(master)).isEqualTo(range(0, 5));
+        assertThat(fixture.log).singleElement().asString().contains("had lost 3 events");
     }
 
     @Test

@@ -329,6 +329,6 @@ class OutboxTest {
 
     private OutboxService onSharedNode(EmbeddedRedis local, Monitor monitor) {
         OutboxSettings settings = new OutboxSettings(upstream(master).settings(), STREAM, 100, 1000, 0, false);
-        return OutboxService.onSharedNode(local.initialMaster(), settings, monitor);
+        return OutboxService.onSharedNode(local.initialMaster(), directory, settings, monitor);
     }
 }

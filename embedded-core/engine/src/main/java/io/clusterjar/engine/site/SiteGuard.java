@@ -397,6 +397,9 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             case EVENTS -> {
                 return call.reply().status(events.backlog().toString());
             }
+            case DELIVERED -> {
+                return call.reply().bulks(events.deliveredCopies().take());
+            }
             case RELEASE -> {
                 hold.end();
                 released = copy.term() == null;

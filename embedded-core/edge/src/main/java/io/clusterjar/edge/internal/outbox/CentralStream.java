@@ -7,10 +7,12 @@ import io.clusterjar.internal.client.Route;
 import io.clusterjar.internal.client.RoutingClient;
 import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The stream on the central server, which is a standalone master or a cluster. Used by the forwarder thread. */
-final class CentralStream {
+final class CentralStream implements KeyEventDelivery.Central {
     /** The number of senders whose cursors are kept per stream. The least recently used one is deleted first. */
     static final int MAX_SENDERS = 10_000;
 
@@ -19,8 +21,8 @@ final class CentralStream {
 
     /**
      * Appends events if the sender's cursor is the expected one, and returns the resulting cursor. The arguments are
-     * the sender, the expected cursor, whether to skip adopted events, and then for each event the cursor after it,
-     * its local ID, the number of its words, and the words.
+     * the sender, the expected cursor, whether to skip adopted events, the cursor to set if there are no events, and
+     * then for each event the cursor after it, its local ID, the number of its words, and the words.
      *
      * <p>Redis does not roll a failed script back. The script therefore starts with a write to the hash, which fails
      * if a later one would, and saves the cursor after a failed XADD. That write also makes a following WAIT cover a
@@ -44,7 +46,8 @@ final class CentralStream {
               return true
             end
             local ok, failure = pcall(function()
-              local skipping, at = ARGV[3] == '1', 4
+              local skipping, at = ARGV[3] == '1', 5
+              if at > #ARGV then cursor = ARGV[4] end
               while at <= #ARGV do
                 local first, count = at + 3, tonumber(ARGV[at + 2])
                 skipping = skipping and exists(ARGV[at + 1], first, count)
@@ -66,6 +69,22 @@ final class CentralStream {
             if ok then return cursor end
             return redis.error_reply(type(failure) == 'table' and failure.err or tostring(failure))
             """.replace("MAX_SENDERS", Integer.toString(MAX_SENDERS));
+
+    /** Returns 1 if the hash is full and 0 if not, and then the cursor of each sender in the arguments. */
+    private static final String READ = """
+            local found = {redis.call('HLEN', KEYS[1]) > MAX_SENDERS and 1 or 0}
+            for i, sender in ipairs(ARGV) do
+              found[i + 1] = string.match(redis.call('HGET', KEYS[1], sender) or '', '^%d+ (.*)') or ''
+            end
+            return found
+            """.replace("MAX_SENDERS", Integer.toString(MAX_SENDERS));
+
+    /**
+     * The central cursors of some senders.
+     *
+     * @param mayHaveEvicted true if one is missing from a hash that has {@link #MAX_SENDERS}
+     */
+    record Cursors(Map<String, Cursor> bySender, boolean mayHaveEvicted) {}
 
     /** Thrown if the central server is reachable, but rejects or does not confirm a batch. */
     static final class RejectedException extends IOException {
@@ -95,10 +114,15 @@ final class CentralStream {
 
     /** Appends events if the sender's cursor is {@code expected}. Returns its cursor after the call in any case. */
     Cursor append(String sender, Cursor expected, List<Event> events) throws IOException {
+        return append(sender, expected, expected, events);
+    }
+
+    /** Like {@link #append(String, Cursor, List)}, but the sender's cursor continues at {@code start}. */
+    Cursor append(String sender, Cursor expected, Cursor start, List<Event> events) throws IOException {
         String adopted = sender.startsWith(Batch.ADOPTED) ? "1" : "0";
-        List<byte[]> command =
-                EventQueue.words("EVAL", APPEND, "2", settings.stream(), cursorsKey, sender, expected.text(), adopted);
-        Cursor cursor = expected;
+        List<byte[]> command = EventQueue.words(
+                "EVAL", APPEND, "2", settings.stream(), cursorsKey, sender, expected.text(), adopted, start.text());
+        Cursor cursor = start;
         for (Event event : events) {
             cursor = cursor.after(event);
             command.addAll(EventQueue.words(
@@ -108,8 +132,19 @@ final class CentralStream {
         return Cursor.parse(execute(command).text());
     }
 
-    /** Implements {@link KeyEventDelivery.Central}. */
-    Reply execute(List<byte[]> command) throws IOException {
+    Cursors read(List<String> senders) throws IOException {
+        List<byte[]> command = EventQueue.words("EVAL", READ, "1", cursorsKey);
+        command.addAll(EventQueue.words(senders.toArray(String[]::new)));
+        Reply reply = execute(command);
+        Map<String, Cursor> cursors = new HashMap<>();
+        for (int i = 0; i < senders.size(); i++) {
+            cursors.put(senders.get(i), Cursor.parse(reply.at(i + 1).text()));
+        }
+        return new Cursors(cursors, number(reply.at(0)) == 1 && cursors.containsValue(Cursor.START));
+    }
+
+    @Override
+    public Reply execute(List<byte[]> command) throws IOException {
         connections.recheck();
         if (!knowsTopology) {
             learnTopology();
@@ -180,7 +215,8 @@ final class CentralStream {
     }
 
     /** Closes the connections. The next call resolves the host name again, and starts at another node of a cluster. */
-    void disconnect() {
+    @Override
+    public void disconnect() {
         connections.close();
         List<Address> seeds = connections.seeds();
         node = seeds.get((seeds.indexOf(node) + 1) % seeds.size());

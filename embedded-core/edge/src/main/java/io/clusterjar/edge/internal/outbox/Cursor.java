@@ -11,6 +11,11 @@ record Cursor(long count, String lastId, long checksum) {
     /** The cursor of a sender that has delivered nothing. Its text is empty. */
     static final Cursor START = new Cursor(0, "0-0", 0);
 
+    /** Returns a cursor of which only the count is known. */
+    static Cursor at(long count) {
+        return new Cursor(count, START.lastId, 0);
+    }
+
     static Cursor parse(String text) {
         if (text.isEmpty()) {
             return START;

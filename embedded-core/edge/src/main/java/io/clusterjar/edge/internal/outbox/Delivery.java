@@ -10,7 +10,10 @@ public interface Delivery {
         FULL_BATCH
     }
 
-    /** Sends the oldest events, and deletes those that the central server has confirmed. */
+    /**
+     * Sends what the central server has lost and then the oldest queued events, and moves those that it has confirmed
+     * to the {@link DeliveredLog}.
+     */
     Result deliverBatch() throws IOException;
 
     /** Returns the time after which an empty queue is read again, unless the forwarder is woken. */

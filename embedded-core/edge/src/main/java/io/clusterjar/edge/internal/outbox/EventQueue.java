@@ -70,7 +70,7 @@ final class EventQueue implements AutoCloseable {
     private boolean stale = true;
 
     private boolean closed;
-    private long lengthBytes;
+    private volatile long lengthBytes;
     private long removed;
     private volatile long size;
 
@@ -168,6 +168,11 @@ final class EventQueue implements AutoCloseable {
         return size;
     }
 
+    /** Returns the length of their names and values. It does not block. */
+    long lengthBytes() {
+        return lengthBytes;
+    }
+
     /** Appends an event, and returns when it is on disk. */
     void add(List<byte[]> fields) {
         long eventBytes = Event.lengthBytes(fields);
@@ -183,9 +188,13 @@ final class EventQueue implements AutoCloseable {
             } catch (RedisErrorException e) {
                 throw e.code().equals("OOM") ? full("The heap is nearly exhausted. Raise -Xmx") : e;
             }
-            lengthBytes += eventBytes;
+            setLengthBytes(lengthBytes + eventBytes);
             return setSize(size + 1);
         });
+    }
+
+    private void setLengthBytes(long bytes) {
+        lengthBytes = Math.max(0, bytes);
     }
 
     private long setSize(long events) {
@@ -259,7 +268,7 @@ final class EventQueue implements AutoCloseable {
             events.forEach(event -> command.add(Bytes.utf8(event.id())));
             client().executeBytes(command.toArray(byte[][]::new));
             for (Event event : events) {
-                lengthBytes = Math.max(0, lengthBytes - event.lengthBytes());
+                setLengthBytes(lengthBytes - event.lengthBytes());
             }
             removed += count;
             removal.signalAll();

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.edge.internal.outbox.CentralStream.RejectedException;
 import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.site.events.DeliveredCopies;
 import io.clusterjar.engine.site.events.EventBacklog;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.engine.util.Bytes;
@@ -53,11 +54,20 @@ public final class KeyQueue implements AutoCloseable {
             return removed
             """;
 
+    /** Takes a batch and keys, and returns 1 if it could write to one of them. See {@link DeliveredCopies}. */
+    private static final String SHARE = FLAGS + """
+            for i = 2, #ARGV do
+              if redis.pcall('SET', ARGV[i], ARGV[1]).ok then return redis.call('DEL', ARGV[i]) end
+            end
+            return 0
+            """;
+
     private final Server node;
     private final InProcessConnections connections;
     private final InProcessConnections counter;
     private volatile long size;
     private volatile boolean isOnReplica;
+    private long averageBytes;
 
     public KeyQueue(Server node) {
         this.node = node;
@@ -68,6 +78,11 @@ public final class KeyQueue implements AutoCloseable {
     /** Returns the number of events at the last {@link #refresh}, without those that were removed since. */
     long size() {
         return size;
+    }
+
+    /** Returns an estimate of their length, from the events that were read last. */
+    long lengthBytes() {
+        return size * averageBytes;
     }
 
     /** Counts the events, and returns some of their keys. */
@@ -92,13 +107,17 @@ public final class KeyQueue implements AutoCloseable {
         return (backlog == null ? size : backlog.events()) > 0;
     }
 
-    /** Returns null if the node is down, loading or busy, which the health already reports. Thread-safe. */
     private @Nullable EventBacklog count() {
+        Reply reply = ask(SiteRequest.EVENTS);
+        return reply == null ? null : EventBacklog.parse(reply.text());
+    }
+
+    /** Returns null if the node is down, loading or busy, which the health already reports. Thread-safe. */
+    private @Nullable Reply ask(SiteRequest request) {
         try {
             synchronized (counter) {
-                Reply reply =
-                        new Reply(counter.call(node.managedNode(), TIMEOUT, request(SiteRequest.EVENTS.command())));
-                return reply.isError() ? null : EventBacklog.parse(reply.text());
+                Reply reply = new Reply(counter.call(node.managedNode(), TIMEOUT, request(request.command())));
+                return reply.isError() ? null : reply;
             }
         } catch (IllegalStateException | UncheckedIOException stoppedOrBusy) {
             return null;
@@ -113,7 +132,41 @@ public final class KeyQueue implements AutoCloseable {
             events.add(KeyEvent.decode(
                     found.get(i).text(), Bytes.latin1(found.get(i + 1).text())));
         }
+        if (!events.isEmpty()) {
+            averageBytes = events.stream().mapToLong(event -> Event.lengthBytes(event.fields())).sum() / events.size();
+        }
         return events;
+    }
+
+    boolean isInSite() {
+        return node.managedNode().definition().config().siteCopies() > 0;
+    }
+
+    /** Passes the batch of some events to the replicas. Returns false if this node serves none of their slots. */
+    boolean share(List<KeyEvent> events, DeliveredBatch batch) throws RejectedException {
+        List<byte[]> command = EventQueue.words("EVAL", SHARE, "0");
+        command.add(batch.encode());
+        events.stream()
+                .map(KeyEvent::key)
+                .distinct()
+                .forEach(key -> command.add(Bytes.latin1(key + DeliveredCopies.KEY_SUFFIX)));
+        try {
+            return require(new Reply(connections.call(node.managedNode(), TIMEOUT, command.toArray(byte[][]::new))))
+                    .text()
+                    .equals("1");
+        } catch (IllegalStateException | UncheckedIOException e) {
+            throw unconfirmed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the batches that this node has received as a replica since the last call. */
+    List<DeliveredBatch> takeShared() {
+        Reply reply = isInSite() ? ask(SiteRequest.DELIVERED) : null;
+        return reply == null
+                ? List.of()
+                : reply.elements().stream()
+                        .map(batch -> DeliveredBatch.decode(Bytes.latin1(batch.text())))
+                        .toList();
     }
 
     /** Deletes events, and returns the IDs of those that no later master of this shard can have. */

@@ -12,12 +12,15 @@ import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
 import io.clusterjar.engine.client.RequestArgs;
+import io.clusterjar.engine.config.QueueLimits;
 import io.clusterjar.engine.site.events.EventBacklog;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.runtime.os.FileDisk;
 import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -41,6 +44,8 @@ public final class OutboxService implements AutoCloseable {
     private final EventQueue queue;
     private final CentralNodes centralNodes;
     private final List<KeyQueue> keyQueues;
+    private final List<DeliveredLog> logs;
+    private final KeyEventDelivery besideKeys;
     private final List<Delivery> deliveries;
     private final Forwarder forwarder;
     private final Forwarder keyForwarder;
@@ -55,6 +60,7 @@ public final class OutboxService implements AutoCloseable {
     /** Creates an outbox for the queue in {@code source}, and for the events beside the keys of {@code nodes}. */
     private OutboxService(
             EventQueue.NodeSource source,
+            Path directory,
             List<Server> nodes,
             LongSupplier lostOnNodes,
             OutboxSettings settings,
@@ -70,16 +76,16 @@ public final class OutboxService implements AutoCloseable {
         keyQueues = nodes.stream().map(KeyQueue::new).toList();
         CentralStream first = new CentralStream(settings, centralNodes, names);
         CentralStream second = new CentralStream(settings, centralNodes, names);
-        QueueDelivery own = new QueueDelivery(queue, first, pollMs, this::warnOfAnomaly, () -> {
-            clearFull();
-            onDelivery.run();
-        });
-        Delivery besideKeys = new KeyEventDelivery(
-                keyQueues,
-                settings.stream(),
-                second::execute,
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                count -> warnOfAnomaly(QueueDelivery.describeLoss(count, second.toString())));
+        DeliveredLog ownLog = newLog(directory.resolve("delivered"), settings);
+        DeliveredLog keyLog = newLog(directory.resolve("delivered-with-writes"), settings);
+        logs = List.of(ownLog, keyLog);
+        QueueDelivery own =
+                new QueueDelivery(queue, ownLog, first, pollMs, OutboxService::clockMs, this::warnOfAnomaly, () -> {
+                    clearFull();
+                    onDelivery.run();
+                });
+        besideKeys = new KeyEventDelivery(
+                keyQueues, keyLog, settings.stream(), second, OutboxService::clockMs, this::warnOfAnomaly);
         deliveries = List.of(own, besideKeys);
         CertificateCheck certificates = new CertificateCheck(settings.central().tls(), monitor, System.nanoTime());
         forwarder =
@@ -89,6 +95,20 @@ public final class OutboxService implements AutoCloseable {
         keyQueues.forEach(keys -> monitor.addReasons(Impact.DEGRADED, ReasonCode.MISCONFIGURED, keys::problems));
         monitor.addGauge("outbox.depth", "events", "Events that wait for delivery", this::pending);
         monitor.addGauge("outbox.lost", "events", "Events that this machine or the central server lost", this::lost);
+    }
+
+    private DeliveredLog newLog(Path directory, OutboxSettings settings) {
+        return new DeliveredLog(
+                () -> new FileDisk(directory),
+                settings.stream(),
+                new QueueLimits(settings.maxEvents(), settings.maxBytes()),
+                OutboxService::clockMs,
+                System::currentTimeMillis,
+                this::warnOfAnomaly);
+    }
+
+    private static long clockMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     /** Names the outbox's node, which has its own rate limit, so that a flapping link cannot suppress the warning. */
@@ -104,6 +124,7 @@ public final class OutboxService implements AutoCloseable {
         OutboxStorage storage = machine.closeLater(new OutboxStorage(machine.settings(), machine.monitor()));
         OutboxService service = new OutboxService(
                 storage,
+                OutboxStorage.settingsOf(machine.settings()).directory(),
                 machine.nodes(),
                 machine::lostEvents,
                 settings,
@@ -125,12 +146,14 @@ public final class OutboxService implements AutoCloseable {
     /**
      * Starts an outbox on a node whose own clients queue events with {@code XADD events}. The limits do not apply to
      * them. The node needs {@code appendfsync always}, and the caller closes it after the outbox.
+     *
+     * @param directory the place of the delivered events
      */
-    public static OutboxService onSharedNode(ClusterNode node, OutboxSettings settings, Monitor monitor) {
+    public static OutboxService onSharedNode(ClusterNode node, Path directory, OutboxSettings settings, Monitor monitor) {
         NameResolver names =
                 Handles.server(node).deployment().launcher().runtime().names();
         OutboxService service =
-                new OutboxService(() -> node, List.of(), () -> 0, settings, names, monitor, SHARED_POLL_MS, () -> {});
+                new OutboxService(() -> node, directory, List.of(), () -> 0, settings, names, monitor, SHARED_POLL_MS, () -> {});
         service.queue.open();
         service.queue.restore(service.centralNodes);
         service.forwarder.start();
@@ -247,7 +270,9 @@ public final class OutboxService implements AutoCloseable {
         keyForwarder.close();
         try {
             logLeftEvents();
+            besideKeys.logSharedBatches();
         } finally {
+            logs.forEach(DeliveredLog::close);
             keyQueues.forEach(KeyQueue::close);
             queue.close();
         }

@@ -2,18 +2,22 @@ package io.clusterjar.edge.internal.outbox;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers the events of the outbox's own node, and deletes those that the central cursor confirms. */
-final class QueueDelivery implements Delivery {
+/** Delivers the events of the outbox's own node, and logs those that the central cursor confirms. */
+final class QueueDelivery implements Delivery, Redelivery.Target {
     /** The wait after the first failure to reach a new address. It doubles up to the period of an idle queue. */
     private static final long FIRST_RETRY_MS = 1000;
 
     private final EventQueue queue;
     private final CentralStream central;
+    private final DeliveredLog log;
+    private final Redelivery redelivery;
     private final String target;
     private final long pollMs;
     private final Consumer<String> warnings;
@@ -26,19 +30,21 @@ final class QueueDelivery implements Delivery {
     private volatile @Nullable String unanswered;
 
     QueueDelivery(
-            EventQueue queue, CentralStream central, long pollMs, Consumer<String> warnings, Runnable onDelivery) {
+            EventQueue queue,
+            DeliveredLog log,
+            CentralStream central,
+            long pollMs,
+            LongSupplier clockMs,
+            Consumer<String> warnings,
+            Runnable onDelivery) {
+        this.log = log;
         this.queue = queue;
         this.central = central;
         this.pollMs = pollMs;
         this.warnings = warnings;
         this.onDelivery = onDelivery;
         target = central.toString();
-    }
-
-    static String describeLoss(long count, String target) {
-        return "The central server has lost at least " + count + " events that it had acknowledged for " + target
-                + ", or their record was deleted. They cannot be sent again. To reduce such losses, use "
-                + "outboxWaitForReplicas(..) or outboxWaitForFsync(..)";
+        redelivery = new Redelivery(log, this, 0, clockMs, warnings);
     }
 
     @Override
@@ -49,7 +55,11 @@ final class QueueDelivery implements Delivery {
             lost.addAndGet(damaged);
             warnings.accept("The damaged files of the outbox held " + damaged + " undelivered events");
         }
+        log.makeRoom(queue.size(), queue.lengthBytes());
         if (batch.isEmpty()) {
+            if (!redelivery.runIfDue()) {
+                central.disconnect();
+            }
             explore();
             queue.store(central.nodes());
             return Result.NOTHING_QUEUED;
@@ -87,35 +97,44 @@ final class QueueDelivery implements Delivery {
 
     private void deliver(Batch batch) throws IOException {
         Cursor expected = batch.lastCursor();
-        if (!batch.sender().equals(batch.lastSender())) {
-            if (expected.count() > 0) {
-                checkPreviousSender(batch.lastSender(), expected);
-            }
+        log.remember(batch.lastSender(), expected);
+        boolean isNewSender = !batch.sender().equals(batch.lastSender());
+        if (isNewSender || redelivery.isDue()) {
+            redelivery.run();
+        }
+        if (isNewSender) {
             expected = Cursor.START;
             queue.remove(batch, 0, expected);
         }
         reconcile(batch, expected, central.append(batch.sender(), expected, batch.events()));
     }
 
-    private void checkPreviousSender(String sender, Cursor expected) throws IOException {
-        Cursor stored = central.append(sender, expected, List.of());
-        if (stored.count() < expected.count()) {
-            reportLoss(expected, stored);
-        } else if (!stored.equals(expected)) {
-            reportCopy(sender);
+    @Override
+    public Map<String, Cursor> read(Map<String, Cursor> known) throws IOException {
+        CentralStream.Cursors stored = central.read(List.copyOf(known.keySet()));
+        if (stored.mayHaveEvicted()) { // the missing cursor of an old sender then proves no loss
+            log.expire(DeliveredLog.KEEP_MS);
         }
+        return stored.bySender();
     }
 
-    /** Deletes the events that {@code stored} proves to be delivered. */
-    private void reconcile(Batch batch, Cursor expected, Cursor stored) {
+    @Override
+    public boolean resend(Cursor stored, DeliveredBatch batch) throws IOException {
+        Cursor start = new Cursor(batch.first(), batch.end().lastId(), batch.end().checksum());
+        return central.append(batch.sender(), stored, start, batch.events()).equals(batch.end());
+    }
+
+    /** Removes the events that {@code stored} proves to be delivered. */
+    private void reconcile(Batch batch, Cursor expected, Cursor stored) throws IOException {
         List<Event> events = batch.events();
         if (stored.count() < expected.count()) {
-            reportLoss(expected, stored);
-            queue.remove(batch, 0, stored);
+            redelivery.run();
             return;
         }
         for (int i = events.size() - 1; i >= 0; i--) {
             if (stored.endsWith(events.get(i))) {
+                long from = stored.count() - (i + 1);
+                log.add(List.of(new DeliveredBatch(batch.sender(), from, stored, events.subList(0, i + 1))));
                 queue.remove(batch, i + 1, stored);
                 return;
             }
@@ -134,12 +153,6 @@ final class QueueDelivery implements Delivery {
         queue.replaceSender(batch);
     }
 
-    private void reportLoss(Cursor expected, Cursor stored) {
-        long count = expected.count() - stored.count();
-        lost.addAndGet(count);
-        warnings.accept(describeLoss(count, target));
-    }
-
     private void reportCopy(String sender) {
         if (!sender.equals(copiedSender)) {
             copiedSender = sender;
@@ -150,7 +163,8 @@ final class QueueDelivery implements Delivery {
 
     @Override
     public long pollMs() {
-        return central.nodes().isLearned() ? pollMs : Math.min(retryMs, pollMs);
+        long idleMs = log.hasEvents() ? Math.min(Redelivery.CHECK_MS, pollMs) : pollMs;
+        return central.nodes().isLearned() ? idleMs : Math.min(retryMs, idleMs);
     }
 
     @Override
@@ -160,6 +174,6 @@ final class QueueDelivery implements Delivery {
 
     @Override
     public long lost() {
-        return lost.get();
+        return lost.get() + redelivery.lost();
     }
 }

@@ -7,6 +7,9 @@
  *
  * <p>The ID is per start rather than per disk, because a disk can be cloned or restored from an image. The events in
  * the image keep their sender and are recognised. New events get a new sender and cannot be mistaken for old ones.
+ *
+ * <p>A delivered event moves to a {@code DeliveredLog}. If a central cursor falls below an acknowledged one, {@code
+ * Redelivery} sends the events between them again, before any new one.
  */
 @NullMarked
 package io.clusterjar.edge.internal.outbox;

@@ -7,6 +7,7 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.internal.outbox.KeyEventDelivery;
 import io.clusterjar.edge.internal.outbox.KeyQueue;
+import io.clusterjar.edge.internal.outbox.MemoryLogs;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.launch.InProcessConnections;
 import java.io.IOException;
@@ -58,10 +59,11 @@ final class SimulatedOutbox implements AutoCloseable {
         int incarnation = site.incarnation(machine);
         KeyEventDelivery delivery = new KeyEventDelivery(
                 site.servers(machine).stream().map(KeyQueue::new).toList(),
+                MemoryLogs.create(site::nowMs),
                 STREAM,
                 this::execute,
                 site::nowMs,
-                lost -> site.note("machine " + machine + " reports " + lost + " lost events"));
+                warning -> site.note("machine " + machine + ": " + warning));
         while (site.isUp(machine) && incarnation == site.incarnation(machine)) {
             try {
                 delivery.deliverBatch();

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,7 @@ class KeyEventDeliveryTest {
     private KeyEventDelivery delivery(KeyEventDelivery.Central link) {
         KeyQueue queue =
                 new KeyQueue(Handles.server(EdgeHandles.deployment(edge).node(0)));
-        return new KeyEventDelivery(List.of(queue), "events", link, () -> nowMs, lost -> {});
+        return new KeyEventDelivery(List.of(queue), MemoryLogs.create(() -> nowMs), "events", link, () -> nowMs, warning -> {});
     }
 
     private void deliverAndRelease() throws IOException {
@@ -85,14 +86,16 @@ class KeyEventDeliveryTest {
         delivery(command -> {
                     if (hasEvents(command)) {
                         deliverAndRelease();
-                        advance(Duration.ofSeconds(KeyEventDelivery.WINDOW_SECONDS + 2));
+                        advance(Duration.ofSeconds(CentralIds.WINDOW_SECONDS + 2));
                     }
                     return send(command);
                 })
                 .deliverBatch();
 
         assertThat(master.execute("XLEN", "events")).isEqualTo(1L);
-        assertThat(master.execute("ZRANGE", IDS, "0", "-1")).isEqualTo(List.of("clock", "wall"));
+        assertThat(((List<?>) master.execute("ZRANGE", IDS, "0", "-1"))
+                        .stream().map(member -> member.toString().replaceAll(":.*", "")))
+                .containsExactly("clock", "wall", "sender");
     }
 
     @Test
@@ -116,7 +119,7 @@ class KeyEventDeliveryTest {
     }
 
     @Test
-    void shouldCountTheLastBatchWhenTheCentralServerHasLostIt() throws IOException {
+    void shouldSendTheLastBatchAgainWhenTheCentralServerHasLostIt() throws IOException {
         write();
         KeyEventDelivery delivery = delivery(this::send);
         delivery.deliverBatch();
@@ -124,7 +127,38 @@ class KeyEventDeliveryTest {
 
         delivery.deliverBatch();
 
-        assertThat(delivery.lost()).isEqualTo(2);
+        assertThat(master.execute("XLEN", "events")).isEqualTo(2L);
+        assertThat(delivery.lost()).isZero();
+    }
+
+    @Test
+    void shouldKeepDeliveredEventsForTwoHoursAndThroughALongerOutage() throws IOException {
+        AtomicBoolean down = new AtomicBoolean();
+        KeyEventDelivery delivery = delivery(command -> {
+            if (down.get()) {
+                throw new IOException("down");
+            }
+            return send(command);
+        });
+        delivery.deliverBatch();
+        nowMs += DeliveredLog.KEEP_MS - 1;
+        delivery.deliverBatch();
+        down.set(true);
+        nowMs += DeliveredLog.KEEP_MS;
+        delivery.deliverBatch();
+
+        master.execute("FLUSHALL");
+        down.set(false);
+        nowMs += Redelivery.CHECK_MS;
+        delivery.deliverBatch();
+        assertThat(master.execute("XLEN", "events")).isEqualTo(1L);
+
+        master.execute("FLUSHALL");
+        write();
+        delivery.deliverBatch();
+        delivery.deliverBatch();
+        assertThat(master.execute("XLEN", "events")).isEqualTo(1L);
+        assertThat(delivery.lost()).isEqualTo(1);
     }
 
     @Test

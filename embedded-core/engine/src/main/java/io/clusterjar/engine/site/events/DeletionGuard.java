@@ -35,6 +35,7 @@ final class DeletionGuard implements KeyGuard {
 
     @Override
     public @Nullable Runnable beforeWrite(EngineCall call) {
+        keys.deliveredCopies().beforeWrite(call);
         Set<String> lists = listsOf(call);
         if (lists.isEmpty() || isExempt(call)) {
             return null;

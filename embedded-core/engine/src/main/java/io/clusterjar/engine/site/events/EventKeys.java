@@ -61,6 +61,7 @@ public final class EventKeys implements FollowUp.Source {
     private final Engine engine;
     private final ServerConfig config;
     private final Supplier<Object> generation;
+    private final DeliveredCopies deliveredCopies;
     private final KeyFinder finder = new KeyFinder();
     /** The slots that may have a list. */
     private final SlotSet candidates = new SlotSet();
@@ -82,6 +83,7 @@ public final class EventKeys implements FollowUp.Source {
         this.engine = engine;
         this.generation = generation;
         config = engine.env().config();
+        deliveredCopies = new DeliveredCopies(engine);
         engine.dispatcher().setFollowUps(this);
         engine.dataset().attachGuard(new DeletionGuard(engine, this));
     }
@@ -215,6 +217,10 @@ public final class EventKeys implements FollowUp.Source {
             nextSlot = Slots.slotOf(Bytes.latin1(keys[0])) + 1;
         }
         return new EventBacklog(events, List.of(keys));
+    }
+
+    public DeliveredCopies deliveredCopies() {
+        return deliveredCopies;
     }
 
     /** Returns the events of a master that has no outbox to deliver them. The result can be ten seconds old. */

@@ -21,6 +21,8 @@ public enum SiteRequest {
     CONFIRM,
     /** Returns an {@code EventBacklog}. */
     EVENTS,
+    /** Removes and returns the batches of events that this node's masters have delivered. */
+    DELIVERED,
     /** Lets a node take over with the data that it has, even after a restart or without a position. */
     RELEASE,
     /** {@code IDS}: names the members whose disks are gone. */
