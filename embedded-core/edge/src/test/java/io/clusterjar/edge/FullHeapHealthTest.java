@@ -64,6 +64,29 @@ class FullHeapHealthTest {
         }
     }
 
+    /** Queues more events than the heap can copy, and then flushes. */
+    static final class ManyEvents {
+        private ManyEvents() {}
+
+        public static void main(String[] args) {
+            LogManager.getLogManager().reset();
+            try (EdgeRedis edge = EdgeRedis.builder(Path.of(args[0]))
+                    .outbox(OutboxFixture.OFFLINE, "events")
+                    .start()) {
+                for (int i = 0; i < 100; i++) {
+                    edge.client().withEvent(Map.of("n", "x".repeat(100_000))).incr("sold");
+                }
+                try {
+                    edge.client().execute("FLUSHALL");
+                } catch (RedisErrorException refused) {
+                    System.out.println(refused.code());
+                }
+                System.out.println("sold: " + edge.client().get("sold"));
+                System.out.println("queued: " + edge.client().execute("LLEN", "clusterjar:outbox:{3560}"));
+            }
+        }
+    }
+
     /** Holds the whole heap for longer than the period of each thread, and then releases it. */
     static final class Hog {
         private static final long HOLD_NS = TimeUnit.SECONDS.toNanos(2);
@@ -131,6 +154,12 @@ class FullHeapHealthTest {
                         "not ready: node-1: the Java heap has no room for more data. Delete keys, or raise -Xmx",
                         "ready",
                         "written");
+    }
+
+    @Test
+    void shouldRefuseAFlushWhenTheHeapCannotKeepTheEvents() throws IOException, InterruptedException {
+        assertThat(outputOf(List.of("-Xmx48m", "-XX:+UseG1GC"), ManyEvents.class, directory.toString()))
+                .containsSubsequence("OOM", "sold: 100", "queued: 100");
     }
 
     @Test

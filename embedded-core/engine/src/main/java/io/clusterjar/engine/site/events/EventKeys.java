@@ -161,6 +161,8 @@ public final class EventKeys implements FollowUp.Source {
     /**
      * Keeps the events across {@code FLUSHALL} and {@code FLUSHDB}. Replicas and the AOF get the flush and the events
      * as one unit of ordinary commands, which every version applies alike.
+     *
+     * @throws CommandError if the heap has no room for a copy of the events
      */
     @Override
     public @Nullable Runnable retainKeys(EngineCall flush, List<Database> flushed) {
@@ -171,9 +173,9 @@ public final class EventKeys implements FollowUp.Source {
         count();
         if (events == 0) {
             return null;
-        } else if (!engine.env().memory().canAllocate(bytes + bytes / 2)) { // a flush is the remedy for a full heap
-            config.lostEvents().add(events, "A flush with too little free heap");
-            return null;
+        } else if (!engine.env().memory().canAllocate(bytes + bytes / 2)) {
+            throw new CommandError("OOM The heap has no room to keep " + events + " undelivered events across a flush."
+                    + " Wait for their delivery, or first delete other keys with UNLINK");
         }
         Map<Integer, ListValue> lists = new TreeMap<>();
         candidates.forEach(
