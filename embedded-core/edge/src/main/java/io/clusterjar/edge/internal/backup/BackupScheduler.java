@@ -59,8 +59,8 @@ public final class BackupScheduler implements AutoCloseable {
      * @param writer writes a verified backup to a file, or throws
      */
     public static BackupScheduler start(Machine machine, BackupSchedule schedule, Consumer<Path> writer) {
-        Backup.requireOutsideNodes(
-                machine, schedule.directory().resolve("backup.rdb"), "The backup directory " + schedule.directory());
+        BackupTarget.check(
+                machine.settings(), schedule.directory().resolve("backup.rdb"), "The backup directory " + schedule.directory());
         BackupScheduler scheduler = machine.closeLater(new BackupScheduler(machine, schedule, writer));
         machine.monitor()
                 .addReasons(Impact.DEGRADED, ReasonCode.BACKUP_FAILING, () -> scheduler.problems(System.nanoTime()));
