@@ -8,11 +8,16 @@ import io.clusterjar.access.Handles;
 import io.clusterjar.edge.internal.outbox.KeyEventDelivery;
 import io.clusterjar.edge.internal.outbox.KeyQueue;
 import io.clusterjar.edge.internal.outbox.MemoryLogs;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.launch.InProcessConnections;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,9 +35,11 @@ final class SimulatedOutbox implements AutoCloseable {
             onCentral(() -> EmbeddedRedis.builder().config("hz", "1").startStepped(1));
     private final InProcessConnections connection =
             InProcessConnections.administrative(Handles.deployment(central).launcher());
+    private final Map<Integer, Disk> disks = new HashMap<>();
     private long centralMs;
-    private int requestsInFlight;
+    private int batchesInFlight;
 
+    final List<String> warnings = new ArrayList<>();
     boolean stalls = true;
     /** The events that the nodes have reported as lost. */
     long reportedLost;
@@ -55,29 +62,38 @@ final class SimulatedOutbox implements AutoCloseable {
         });
     }
 
+    void loseDisk(int machine) {
+        disks.remove(machine);
+    }
+
+    void emptyCentralServer() {
+        call(NodeAccess.utf8(List.of("FLUSHALL")));
+    }
+
     private void forwardUntilStopped(int machine) {
         int incarnation = site.incarnation(machine);
         KeyEventDelivery delivery = new KeyEventDelivery(
                 site.servers(machine).stream().map(KeyQueue::new).toList(),
-                MemoryLogs.create(site::nowMs),
+                MemoryLogs.on(disks.computeIfAbsent(machine, unused -> MemoryLogs.newDisk()), site::nowMs),
                 STREAM,
                 this::execute,
                 site::nowMs,
-                warning -> site.note("machine " + machine + ": " + warning));
+                warnings::add);
         while (site.isUp(machine) && incarnation == site.incarnation(machine)) {
             try {
                 delivery.deliverBatch();
             } catch (IOException e) {
-                assertThat(e).hasMessageMatching("(?s)lost .*|.* cannot confirm .*");
+                assertThat(e).hasMessageMatching("(?s)lost .*|.* cannot confirm .*|.* only another machine .*");
             }
             site.run(site.random.nextInt(1500));
         }
     }
 
     private Reply execute(List<byte[]> command) throws IOException {
-        requestsInFlight++;
+        int batches = command.stream().anyMatch(word -> Bytes.text(word).equals("value")) ? 1 : 0;
+        batchesInFlight += batches;
         site.run(site.random.nextInt(site.random.nextInt(60) == 0 && stalls ? 150_000 : 200));
-        requestsInFlight--;
+        batchesInFlight -= batches;
         if (site.random.nextInt(10) == 0) {
             throw new IOException("lost request");
         }
@@ -113,12 +129,19 @@ final class SimulatedOutbox implements AutoCloseable {
 
     /** Returns what is still undelivered, or an empty string. */
     String findBacklog() {
+        String undelivered = findUndelivered();
+        return undelivered.isEmpty() && batchesInFlight > 0
+                ? "a request to the central server is in flight"
+                : undelivered;
+    }
+
+    String findUndelivered() {
         for (ClusterNode master : site.cluster.masters()) {
             if (!((List<?>) master.execute("KEYS", "clusterjar:outbox:*")).isEmpty()) {
                 return master.name() + " has undelivered events";
             }
         }
-        return requestsInFlight > 0 ? "a request to the central server is in flight" : "";
+        return "";
     }
 
     @Override

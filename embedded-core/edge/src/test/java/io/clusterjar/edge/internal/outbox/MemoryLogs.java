@@ -10,7 +10,11 @@ public final class MemoryLogs {
     private MemoryLogs() {}
 
     public static DeliveredLog create(LongSupplier clockMs) {
-        return on(new MemoryDisk("delivered"), clockMs);
+        return on(newDisk(), clockMs);
+    }
+
+    public static Disk newDisk() {
+        return new MemoryDisk("delivered");
     }
 
     public static DeliveredLog on(Disk disk, LongSupplier clockMs) {
