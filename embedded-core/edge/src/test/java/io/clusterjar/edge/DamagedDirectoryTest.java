@@ -8,6 +8,7 @@ import static io.clusterjar.edge.OutboxFixture.deliver;
 import static io.clusterjar.edge.OutboxFixture.received;
 import static io.clusterjar.edge.OutboxFixture.upstream;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
@@ -214,6 +215,43 @@ class DamagedDirectoryTest {
             assertThat(edge.outbox().lost()).isEqualTo(3);
         }
         assertThat(received(central.initialMaster())).containsExactly(0, 1, 2, 3);
+    }
+
+    @Test
+    void shouldDeliverTheEventsBeforeTheDamageAndCountTheOthers() throws Exception {
+        try (EdgeRedis edge = builder().outbox(OFFLINE, STREAM).start()) {
+            add(edge, 77770, 77776);
+        }
+        replace(OUTBOX_INCREMENT, "\n77773\r", "\n99993\r");
+
+        try (EdgeRedis edge = withOutbox().start()) {
+            deliver(edge, 0, 1);
+            assertThat(edge.outbox().lost()).isEqualTo(3);
+            assertThat(edge.health().reasonCodes()).containsExactly("OUTBOX_DAMAGED");
+        }
+        assertThat(received(central.initialMaster())).containsExactly(77770, 77771, 77772, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldRepeatNoEventWhenTheRecordOfItsDeliveryIsDamaged(boolean atStart) throws Exception {
+        try (EdgeRedis edge = withOutbox().start()) {
+            deliver(edge, 77770, 77772);
+            deliver(edge, 77772, 77774);
+            replace(OUTBOX_INCREMENT, "\n77773\r", "\n99993\r");
+            if (!atStart) {
+                edge.outbox().service().node().crash();
+                events.next(FILES_DAMAGED);
+                central.await().untilAsserted(() -> assertThatCode(() -> add(edge, 0, 1)).doesNotThrowAnyException());
+                OutboxFixture.drain(edge);
+                assertThat(edge.outbox().lost()).isZero();
+            }
+        }
+        try (EdgeRedis edge = withOutbox().start()) {
+            deliver(edge, atStart ? 0 : 1, 2);
+            assertThat(edge.outbox().lost()).isZero();
+        }
+        assertThat(received(central.initialMaster())).containsExactly(77770, 77771, 77772, 77773, 0, 1);
     }
 
     @Tag("slow")

@@ -3,6 +3,7 @@ package io.clusterjar.internal.launch;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.DamageCheck;
 import io.clusterjar.engine.node.DamagedFiles;
+import io.clusterjar.engine.persistence.aof.AofPrefix;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.timeline.EventKind;
 import java.lang.System.Logger.Level;
@@ -12,10 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles damaged files at the start of an edge node. A node that can get its data elsewhere sets all its files aside
- * and starts empty. In a site it thereby gets a new node ID, which has made no promise and owns no slot. Any other edge
- * node refuses to start. Used at safepoints, except for {@link #pollReport}.
+ * and starts empty. In a site it thereby gets a new node ID, which has made no promise and owns no slot. The node of an
+ * outbox keeps what precedes the damage. Any other edge node refuses to start.
+ * Used at safepoints, except for {@link #pollReport}.
  */
 public final class DamageRecovery {
+    private static final String STARTS_EMPTY = "starts empty, because a file is damaged or missing: ";
+
     private final Launcher launcher;
     private final Map<String, String> reports = new ConcurrentHashMap<>();
 
@@ -27,7 +31,7 @@ public final class DamageRecovery {
     void beforeLaunch(ManagedNode node) {
         ServerConfig config = node.definition().config();
         if (config.protectsData()) {
-            report(node, new DamagedFiles(node.disk(), config).resume());
+            report(node, STARTS_EMPTY, new DamagedFiles(node.disk(), config).resume());
             DamageCheck check = new DamageCheck(node.disk(), config);
             String damage = check.inspect();
             if (damage != null) {
@@ -50,7 +54,7 @@ public final class DamageRecovery {
             setAside(node, damage, e);
             launcher.lifecycle().launch(node);
             node.startRole().applyTo(node);
-            return node.instance().load();
+            return load(node); // the part before the damage can have damage of its own
         }
     }
 
@@ -68,12 +72,18 @@ public final class DamageRecovery {
                             + " times. Check the disk, and remove " + files.location(),
                     cause);
         }
-        report(node, files.setAside(damage));
+        ServerConfig config = node.definition().config();
+        AofPrefix intact = cause != null && config.keepsDataBeforeDamage() ? AofPrefix.find(node.disk(), config) : null;
+        if (intact != null) {
+            report(node, "starts with the data before the damage: ", files.setAsideAfter(intact, damage));
+        } else {
+            report(node, STARTS_EMPTY, files.setAside(damage));
+        }
     }
 
-    private void report(ManagedNode node, @Nullable String result) {
+    private void report(ManagedNode node, String outcome, @Nullable String result) {
         if (result != null) {
-            String report = "starts empty, because a file is damaged or missing: " + result;
+            String report = outcome + result;
             reports.put(node.name(), report);
             launcher.lifecycle().record(node, EventKind.NOTE, report);
             if (launcher.isProduction()) { // the start can still fail before anything polls the report

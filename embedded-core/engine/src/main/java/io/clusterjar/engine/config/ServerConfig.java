@@ -254,9 +254,14 @@ public final class ServerConfig {
         return protectsData;
     }
 
-    /** Lets an edge node set damaged files aside and start empty, although no other node has its data. */
+    /** Lets an edge node start with what precedes the damage in its files, although no other node has the rest. */
     public void continueAfterDamage() {
         continuesAfterDamage = true;
+    }
+
+    /** Returns true after {@link #continueAfterDamage}. */
+    public boolean keepsDataBeforeDamage() {
+        return continuesAfterDamage;
     }
 
     /** Returns true if this edge node sets damaged files aside, and false if it refuses to start. */

@@ -1,8 +1,10 @@
 package io.clusterjar.engine.node;
 
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.persistence.aof.AofPrefix;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.Bytes;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeSet;
@@ -11,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets all files of a stopped node aside, in numbered sets within its directory. Nothing is copied or deleted.
+ * Sets the files of a stopped node aside, in numbered sets within its directory. Nothing is deleted.
  *
  * <pre>
  * damaged-1.pending             the reason, while files are being moved
@@ -72,10 +74,28 @@ public final class DamagedFiles {
 
     /** Moves all files to a new set, and returns its reason and location. */
     public String setAside(String reason) {
-        TreeSet<Integer> numbers = numbers();
-        String set = PREFIX + (numbers.isEmpty() ? 1 : numbers.last() + 1);
+        String set = nextSet();
         disk.replace(set + PENDING, Bytes.utf8(reason + "\n"));
         return finish(set, reason);
+    }
+
+    /** Moves only the part of the AOF that follows {@code intact} to a new set, and returns its reason and location. */
+    public String setAsideAfter(AofPrefix intact, String reason) {
+        String set = nextSet();
+        try {
+            intact.copyRest(file -> nameIn(set, file));
+            disk.replace(set + REASON, Bytes.utf8(reason + "\n"));
+        } catch (UncheckedIOException e) { // each attempt on a full disk would leave a set
+            disk.list().stream().filter(file -> file.startsWith(set + ".")).forEach(disk::delete);
+            throw e;
+        }
+        intact.cutRest();
+        return reason.strip() + ". The rest is now in " + disk.path() + "/" + set + ".*";
+    }
+
+    private String nextSet() {
+        TreeSet<Integer> numbers = numbers();
+        return PREFIX + (numbers.isEmpty() ? 1 : numbers.last() + 1);
     }
 
     /**

@@ -48,8 +48,13 @@ final class EventQueue implements AutoCloseable {
         /** Returns the node, or throws a {@link ClusterjarException} if it cannot start. */
         ClusterNode node();
 
-        /** Returns how often the node has started empty after damage. It does not block. */
+        /** Returns how often the node has started after damage. It does not block. */
         default int losses() {
+            return 0;
+        }
+
+        /** Returns the number of undelivered events that the last damage has cost, given those that precede it. */
+        default long countDamaged(long intactEvents) {
             return 0;
         }
     }
@@ -72,6 +77,10 @@ final class EventQueue implements AutoCloseable {
     private boolean closed;
     private volatile long lengthBytes;
     private long removed;
+    /** The ID of the last event that the central server has confirmed. Damage can bring earlier ones back. */
+    private String deliveredId = "0-0";
+    /** The number of events after {@link #deliveredId}. */
+    private long undelivered;
     private volatile long size;
 
     EventQueue(NodeSource source, OutboxSettings settings) {
@@ -128,15 +137,18 @@ final class EventQueue implements AutoCloseable {
     private String count() {
         long events = 0;
         long bytes = 0;
+        long later = 0;
         String lastId = "0-0";
         for (List<Event> page = page(lastId, "+"); !page.isEmpty(); page = page(lastId, "+")) {
             for (Event event : page) {
                 events++;
+                later += Event.compareIds(event.id(), deliveredId) > 0 ? 1 : 0;
                 bytes += event.lengthBytes();
                 lastId = event.id();
             }
         }
         size = events;
+        undelivered = later;
         lengthBytes = bytes;
         return lastId;
     }
@@ -189,6 +201,7 @@ final class EventQueue implements AutoCloseable {
                 throw e.code().equals("OOM") ? full("The heap is nearly exhausted. Raise -Xmx") : e;
             }
             setLengthBytes(lengthBytes + eventBytes);
+            undelivered++;
             return setSize(size + 1);
         });
     }
@@ -259,6 +272,12 @@ final class EventQueue implements AutoCloseable {
     void remove(Batch batch, int count, Cursor cursor) {
         List<Event> events = batch.events().subList(0, count);
         locked(() -> {
+            for (Event event : events) {
+                if (Event.compareIds(event.id(), deliveredId) > 0) {
+                    deliveredId = event.id();
+                    undelivered--;
+                }
+            }
             String ended = (String) client().execute("LINDEX", SENDERS, "0");
             boolean endsSender = ended != null
                     && count > 0
@@ -352,16 +371,19 @@ final class EventQueue implements AutoCloseable {
     private void recover() {
         disconnect();
         connection = source.node().client();
-        if (!sender.isEmpty() && state("sender").isEmpty()) { // the report of the damage can come later
-            lostToDamage.addAndGet(size);
-            size = 0;
-        }
-        knownLosses = source.losses();
+        int losses = source.losses();
+        long before = undelivered;
         String lastId = count();
-        if (sender.isEmpty() || state("sender").isEmpty()) {
+        long missing = sender.isEmpty() && losses != knownLosses ? source.countDamaged(size) : before - undelivered;
+        lostToDamage.addAndGet(Math.max(0, missing));
+        // The report of the damage can come later. The sender ends, because the central server may have its lost events.
+        boolean isDamaged = missing > 0 || size > undelivered || losses != knownLosses;
+        knownLosses = losses;
+        if (sender.isEmpty() || !sender.equals(state("sender")) || isDamaged) {
+            if (state("sender").isEmpty()) {
+                deliveredId = "0-0";
+            }
             beginSender(lastId);
-        } else {
-            sender = state("sender");
         }
         stale = false;
         removal.signalAll();

@@ -12,6 +12,7 @@ import io.clusterjar.edge.internal.machine.MachineSettings;
 import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
 import io.clusterjar.edge.internal.monitor.ReasonCode;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The private node of an outbox. It listens on loopback, with a password that is never revealed. It starts on first
- * use, and a failed start is repeated by a later use. After damage it starts empty, and the health has a reason for as
- * long as the damaged files exist. Thread-safe.
+ * use, and a failed start is repeated by a later use. After damage it starts with the events before it, and the health
+ * has a reason for as long as the damaged files exist. Thread-safe.
  */
 final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
     static final String NODE = "node-1";
@@ -110,6 +111,16 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
         return losses.get();
     }
 
+    @Override
+    public long countDamaged(long intactEvents) {
+        try {
+            return DamagedEvents.count(nodeDirectory, intactEvents);
+        } catch (UncheckedIOException e) { // the intact events must still be delivered
+            monitor.warn(EdgeEvent.Type.OUTBOX, DIRECTORY, "Cannot count the damaged events: " + Forwarder.describe(e));
+            return 0;
+        }
+    }
+
     private boolean hasDamagedFiles() {
         String[] names = nodeDirectory.toFile().list((directory, name) -> name.startsWith(SET_ASIDE));
         return names == null || names.length > 0; // a directory that cannot be listed may still have them
@@ -120,7 +131,7 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
                 DAMAGED,
                 Impact.DEGRADED,
                 ReasonCode.OUTBOX_DAMAGED.because(
-                        "The outbox was damaged, and the events that it held are not delivered. They are in "
+                        "The outbox was damaged, and the events from the damage on are not delivered. They are in "
                                 + nodeDirectory + "/" + SET_ASIDE + "*. Move those directories away to accept that"));
         damaged = true;
     }

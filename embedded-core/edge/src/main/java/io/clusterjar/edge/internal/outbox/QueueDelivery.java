@@ -106,7 +106,15 @@ final class QueueDelivery implements Delivery, Redelivery.Target {
             expected = Cursor.START;
             queue.remove(batch, 0, expected);
         }
-        reconcile(batch, expected, central.append(batch.sender(), expected, batch.events()));
+        String deliveredId = expected.lastId();
+        int repeated = (int) batch.events().stream()
+                .filter(event -> Event.compareIds(event.id(), deliveredId) <= 0)
+                .count();
+        if (repeated > 0) { // damage has undone their removal while a later batch was in flight
+            queue.remove(batch, repeated, expected);
+        } else {
+            reconcile(batch, expected, central.append(batch.sender(), expected, batch.events()));
+        }
     }
 
     @Override
@@ -156,7 +164,7 @@ final class QueueDelivery implements Delivery, Redelivery.Target {
     private void reportCopy(String sender) {
         if (!sender.equals(copiedSender)) {
             copiedSender = sender;
-            warnings.accept("The outbox directory is a clone or an old image: " + target + " has later events from it. "
+            warnings.accept("The outbox directory was damaged, or is a clone or an old image: " + target + " has later events from it. "
                     + "Queued events that were already delivered are skipped");
         }
     }
