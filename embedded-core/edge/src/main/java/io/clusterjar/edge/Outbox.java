@@ -13,7 +13,8 @@ import java.util.function.Function;
 
 /**
  * A durable queue of events for a stream on a central server. A background thread delivers them once and in order,
- * and deletes an event only after the central server has confirmed it. Thread-safe.
+ * and keeps them for two hours, within the {@linkplain EdgeRedisBuilder#outboxLimit limit}. If the central server loses
+ * them in a crash or a failover, it sends them again. Thread-safe.
  *
  * <pre>{@code
  * try (EdgeRedis edge = EdgeRedis.builder(Path.of("data")).outbox(central, "events:shop-1").start()) {
@@ -30,10 +31,8 @@ import java.util.function.Function;
  * hash keeps the 10,000 most recent senders. This has the following limits:
  *
  * <ul>
- *   <li>If the hash is deleted or evicted, or the stream's name or server changes, the outbox reports a loss, and a
- *       batch whose reply was lost arrives twice.
- *   <li>A loss on the central server is detected with the next event. Only events of the sender that delivered last
- *       are counted.
+ *   <li>If the hash is deleted or evicted, the kept events arrive twice. Trimming or deleting the stream is safe.
+ *   <li>The outbox looks for a loss every two seconds while it keeps events, and otherwise with the next event.
  *   <li>A virtual machine that resumes from a snapshot of its memory keeps its sender ID. The outbox detects that at
  *       its next delivery, logs a warning and sends all queued events, so those in the snapshot can arrive twice. If it
  *       is restarted before that delivery, and its clock was behind, events added since the snapshot can be skipped.
@@ -88,7 +87,8 @@ public final class Outbox {
 
     /**
      * Returns the number of events that were found to be lost since this start: queued events that were deleted on this
-     * machine, and delivered ones that the central server has lost. Each loss is also logged as a warning.
+     * machine, and delivered ones that the central server has lost and that cannot be sent again. Each loss
+     * is also logged as a warning.
      */
     public long lost() {
         return service.lost();

@@ -182,7 +182,6 @@ class EventWithWriteTest {
             try (EdgeRedis edge =
                     EdgeRedis.builder(directory).outbox(upstream, "events").start()) {
                 edge.client()
-                        .waitingForMajority()
                         .withEvent(Map.of("sold", "tea"))
                         .execute("DECR", "stock:tea");
                 drain(edge);

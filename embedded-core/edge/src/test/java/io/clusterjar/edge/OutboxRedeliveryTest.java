@@ -15,6 +15,7 @@ import io.clusterjar.NodeEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -123,6 +124,22 @@ class OutboxRedeliveryTest {
             kind.deliver(edge, 3, 4);
         }
         assertThat(received(master)).containsExactly(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldSendAnEventInTheFirstStoredFormatAgain(Kind kind) throws IOException {
+        machine().start().close();
+        String segment = "AAAAPvaerz0AAAGLz+VoADEABnNlbmRlcgAAAAAAAAAAAAAAAAAAAAEAAzUt"
+                + "MQAAAAAAAAAHAAAAAQADNS0xAAAAAgAAAAFuAAAAAjQy";
+        Files.write(
+                Files.createDirectories(directory.resolve("outbox/" + kind.folder)).resolve("000000000001.events"),
+                Base64.getDecoder().decode(segment));
+
+        try (EdgeRedis edge = machine().start()) {
+            awaitReceived(List.of(42));
+            assertThat(edge.outbox().lost()).isZero();
+        }
     }
 
     @ParameterizedTest
