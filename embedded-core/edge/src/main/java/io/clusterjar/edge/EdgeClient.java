@@ -102,7 +102,7 @@ public final class EdgeClient {
      * NX}, queues nothing. A script that has written queues the event, even if it then fails.
      *
      * <pre>{@code
-     * edge.client().waitingForMajority().withEvent(Map.of("sold", "tea")).execute("DECR", "stock:tea");
+     * edge.client().withEvent(Map.of("sold", "tea")).execute("DECR", "stock:tea");
      * }</pre>
      *
      * <p>The command must have a key, and every machine of a site must have the outbox. At the outbox's limit, the
@@ -114,8 +114,8 @@ public final class EdgeClient {
      *
      * <p>The events are in lists named <code>clusterjar:outbox:{N}</code>, which {@code KEYS} and {@code DBSIZE}
      * include. {@code DEL} and {@code CLUSTER FLUSHSLOT} delete them. {@code FLUSHALL} and {@code FLUSHDB} keep them,
-     * unless the free heap is below six times their size; eviction skips them. {@link Outbox#lost()} counts the deleted
-     * events.
+     * and fail if the free heap is below six times their size; eviction skips them. {@link Outbox#lost()} counts the
+     * deleted events. Every machine with a copy of the shard keeps the delivered ones, as {@link Outbox} describes.
      *
      * <p>{@link EdgeRedisBuilder#outboxLimit} applies to each master, beside the queue of {@link Outbox#add}. The bytes
      * include about 50 for each event.

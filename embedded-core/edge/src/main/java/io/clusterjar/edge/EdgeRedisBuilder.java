@@ -316,7 +316,7 @@ public final class EdgeRedisBuilder {
     }
 
     /**
-     * Adds an {@link Outbox} that delivers to a stream on a central server.
+     * Adds an {@link Outbox} that delivers to a stream on a central server, and sends again what that server loses.
      *
      * <p>The outbox stores the addresses of up to 15 other nodes of a cluster, so it still delivers when
      * {@code central} is gone, also after a restart. A batch ends at 500 events or 256 KiB, and retries are at most 5
@@ -333,7 +333,7 @@ public final class EdgeRedisBuilder {
 
     /**
      * Limits the undelivered events. At either limit, {@link Outbox#add} throws {@link OutboxFullException}. The
-     * defaults are 1,000,000 events and 64 MiB.
+     * defaults are 1,000,000 events and 64 MiB. Delivered events stay on disk for two hours in the space that is left.
      *
      * @param bytes the total length of the field names and values
      */
@@ -342,15 +342,18 @@ public final class EdgeRedisBuilder {
         return this;
     }
 
-    /** Keeps events in the outbox until this many central replicas have them. The default is 0. */
+    /**
+     * Counts events as delivered only once this many replicas of the central master have them, which can be edge
+     * machines. The default is 0, because the outbox sends lost events again.
+     */
     public EdgeRedisBuilder outboxWaitForReplicas(int replicas) {
         outbox.waitForReplicas(replicas);
         return this;
     }
 
     /**
-     * Keeps events in the outbox until the central master, and the {@linkplain #outboxWaitForReplicas replicas}, have
-     * fsynced them. They need the AOF and Redis 7.2 or later. The default is false.
+     * Counts events as delivered only once the central master, and the {@linkplain #outboxWaitForReplicas replicas},
+     * have fsynced them. They need the AOF and Redis 7.2 or later. The default is false.
      */
     public EdgeRedisBuilder outboxWaitForFsync(boolean enabled) {
         outbox.waitForFsync(enabled);
