@@ -34,9 +34,10 @@ class SiteRedeliveryTest {
     void shouldSendLostEventsAgainOnceAndInTheOrderOfEachKey(Change change) {
         try (SimulatedSite site = start(Long.getLong("clusterjar.test.eventSeed", 0) + change.ordinal());
                 SimulatedOutbox outbox = new SimulatedOutbox(site)) {
+            SiteClients clients = new SiteClients(site);
             outbox.stalls = false;
             IntStream.range(0, MACHINES).forEach(outbox::startForwarder);
-            write(site, outbox);
+            write(site, clients, outbox);
             site.run(5_000);
 
             if (change == Change.RESIZE) {
@@ -49,9 +50,9 @@ class SiteRedeliveryTest {
                 site.start(0, true);
                 site.awaitPlacement(MACHINES);
             }
-            write(site, outbox);
+            write(site, clients, outbox);
             outbox.emptyCentralServer();
-            write(site, outbox);
+            write(site, clients, outbox);
             site.cluster.await().until("all have arrived", () -> outbox.delivered().size() >= acknowledged.size());
             if (change == Change.FAILOVER) {
                 site.run(120_000); // the central server forgets released IDs
@@ -81,15 +82,14 @@ class SiteRedeliveryTest {
         return site;
     }
 
-    private void write(SimulatedSite site, SimulatedOutbox outbox) {
-        SiteClients clients = new SiteClients(site);
+    private void write(SimulatedSite site, SiteClients clients, SimulatedOutbox outbox) {
         for (int i = 0; i < 2 * KEYS; i++) {
             String key = "stock:" + i % KEYS;
             String value = key + " " + acknowledged.size();
             CallOptions options = CallOptions.DEFAULT
                     .withMajority()
                     .withEvent(() -> KeyEvent.encode(List.of(Bytes.utf8("value"), Bytes.utf8(value))));
-            assertThat(clients.call(1, options, "DECR", key).failure()).as(site::describe).isEmpty();
+            assertThat(clients.call(1, options, "DECR", key).failure()).isEmpty();
             acknowledged.add(value);
         }
         site.cluster.await().until("the queues are empty", () -> outbox.findUndelivered().isEmpty());
