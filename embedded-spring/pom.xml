@@ -241,6 +241,7 @@
                     <exclude>**/ClientSettingsTest.java</exclude>
                     <exclude>**/HandlesTest.java</exclude>
                     <exclude>**/LockAndSessionLibrariesTest.java</exclude>
+                    <exclude>**/SiteReadsTest.java</exclude>
                     <!-- OtherBootVersionsTest runs these with the versions that each Spring Boot manages. -->
                     <exclude>**/anyboot/**</exclude>
                     <exclude>**/OtherBootVersionsTest.java</exclude>

@@ -34,7 +34,6 @@ final class ApplicationConnector {
     static final String DETAILS = "embeddedRedisConnectionDetails";
 
     private static final String NAME = "embeddedRedisConnector";
-    private static final String REDISSON_CUSTOMIZER = "org.redisson.spring.starter.RedissonAutoConfigurationCustomizer";
 
     private final ConfigurableApplicationContext context;
     private final DefaultListableBeanFactory beans;
@@ -118,7 +117,7 @@ final class ApplicationConnector {
                     "embeddedRedisRecoveryRegistrar",
                     new RecoveryRegistrar(context, cleanup.clients(), deployment.get()));
         }
-        Class<?> customizer = OptionalTypes.find(REDISSON_CUSTOMIZER);
+        Class<?> customizer = OptionalTypes.find(RedissonConfig.CUSTOMIZER);
         if (customizer != null) {
             // Among customizers of equal order, Spring calls a singleton after those with a bean definition.
             beans.registerSingleton(

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Connects the application's Redis clients to the edge machine. Their timeouts stay as the application set them. */
+/**
+ * Connects the application's Redis clients to the edge machine. Their timeouts and retries stay as the application set
+ * them. Lettuce and Jedis read from masters by default, and {@link RedissonReadMode} makes Redisson do so.
+ */
 final class EdgeConnector {
     /** Without a topology refresh, Lettuce keeps sending commands to a master that has failed. */
     private static final Map<String, Object> CLUSTER_DEFAULTS =
@@ -24,5 +27,6 @@ final class EdgeConnector {
                 ConnectionProperties.addDefaults(context.getEnvironment().getPropertySources(), CLUSTER_DEFAULTS);
             }
         });
+        RedissonReadMode.register(context, deployment);
     }
 }

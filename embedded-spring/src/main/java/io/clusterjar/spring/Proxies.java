@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.util.ClassUtils;
 
 /** Implements interfaces that differ between library versions, or that only some versions have. */
@@ -47,6 +48,16 @@ final class Proxies {
 
     /** Returns an {@link Ordered} implementation of an interface with one single-argument method. */
     static Object customizer(Class<?> type, int order, Consumer<Object> customize) {
+        return customizer(type, Ordered.class, order, customize);
+    }
+
+    /** Returns a customizer that runs even before those of the application with the highest precedence. */
+    static Object firstCustomizer(Class<?> type, Consumer<Object> customize) {
+        return customizer(type, PriorityOrdered.class, Ordered.HIGHEST_PRECEDENCE, customize);
+    }
+
+    private static Object customizer(
+            Class<?> type, Class<? extends Ordered> ordering, int order, Consumer<Object> customize) {
         return create(
                 (self, method, arguments) -> {
                     if (method.getDeclaringClass() == Ordered.class) {
@@ -56,7 +67,7 @@ final class Proxies {
                     return null;
                 },
                 type,
-                Ordered.class);
+                ordering);
     }
 
     private static Object create(InvocationHandler handler, Class<?>... types) {

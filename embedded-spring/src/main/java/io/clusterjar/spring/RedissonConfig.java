@@ -25,6 +25,9 @@ import org.springframework.util.ReflectionUtils;
  * replaces the server configuration. Redisson 4 has the login and TLS settings both there and in the outer configuration.
  */
 final class RedissonConfig {
+    /** The interface through which Redisson's starter passes its configuration. */
+    static final String CUSTOMIZER = "org.redisson.spring.starter.RedissonAutoConfigurationCustomizer";
+
     private static final Pattern ADDRESS = Pattern.compile("(?:\\w+://)?(?:.*@)?\\[?(.*?)]?:(\\d{1,5})(?:/.*)?");
 
     /** Redisson's kinds of server configuration. */
@@ -81,6 +84,20 @@ final class RedissonConfig {
         setLogin(mode, inUrl, deployment, info);
         if (deployment.usesTls() && !KeptSslBundle.isRequested(environment)) {
             setCertificates(servers, deployment);
+        }
+    }
+
+    /** Returns false for a single server, or if the configuration names no servers yet. */
+    boolean hasReadMode() {
+        Mode mode = mode();
+        return mode != null && mode != Mode.SINGLE;
+    }
+
+    /** Replaces Redisson's default read mode, {@code SLAVE}. Requires {@link #hasReadMode}. */
+    void replaceDefaultReadMode() {
+        DirectFieldAccessor servers = servers(Objects.requireNonNull(mode()));
+        if (String.valueOf(servers.getPropertyValue("readMode")).equals("SLAVE")) {
+            servers.setPropertyValue("readMode", "MASTER");
         }
     }
 
