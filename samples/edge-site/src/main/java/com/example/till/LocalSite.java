@@ -23,7 +23,6 @@ public final class LocalSite {
         EdgeRedis.builder(Path.of("target/data/head-office"))
                 .name("head-office")
                 .port(HEAD_OFFICE_PORT)
-                .config("appendfsync", "always")
                 .start(); // closes itself when the JVM exits
         Till till = startTill(1);
         startTill(2);

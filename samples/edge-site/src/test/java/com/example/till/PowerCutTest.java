@@ -31,7 +31,6 @@ class PowerCutTest {
                 .port(7110)
                 .peers("127.0.0.1:7110", "127.0.0.1:7120", "127.0.0.1:7130") // the test replaces these with free ports
                 .outbox(Upstream.at("127.0.0.1", headOffice.port()), "sales");
-        new Durability().customize(options);
         site = EdgeSite.start(options);
         till(0).setStock("tea", 3);
     }
