@@ -5,9 +5,7 @@ import java.nio.file.Path;
 
 public class EdgeApp {
     public static void main(String[] args) {
-        try (EdgeRedis edge = EdgeRedis.builder(Path.of(args[0]))
-                .config("appendfsync", "always")
-                .start()) {
+        try (EdgeRedis edge = EdgeRedis.builder(Path.of(args[0])).start()) {
             System.out.println("Start number " + edge.client().incr("starts"));
         }
     }

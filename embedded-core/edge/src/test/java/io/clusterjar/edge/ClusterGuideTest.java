@@ -17,9 +17,7 @@ class ClusterGuideTest {
                     .bind(ownAddress)
                     .port(6379)
                     .tls(Path.of("tls"))
-                    .peers("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
-                    .replicas(2)
-                    .confirmReplies(true);
+                    .peers("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379");
         }
 
         public static void main(String[] args) throws InterruptedException {

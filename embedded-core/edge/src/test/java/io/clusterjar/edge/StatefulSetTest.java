@@ -78,8 +78,7 @@ class StatefulSetTest {
                 .name("site-" + index)
                 .bind(ip)
                 .port(port)
-                .peers("site.test:" + port, number("- --machines="))
-                .replicas(number("- --replicas="));
+                .peers("site.test:" + port, number("- --machines="));
         ClusterSettings cluster = options.clusterSettings();
         Machine machine = ClusterLauncher.start(options.settings(), cluster);
         machine.names().use((name, onAnswer) -> onAnswer.accept(lookUp()));
