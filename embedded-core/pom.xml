@@ -78,10 +78,11 @@
         <module>tests/agent-library</module>
       </modules>
     </profile>
-    <!-- The quick tests need no Kotlin compiler. -->
+    <!-- The quick tests need no Kotlin compiler, and cut no power. -->
     <profile>
       <id>slow</id>
       <modules>
+        <module>tests/durability</module>
         <module>tests/agent-kotlin</module>
       </modules>
     </profile>

@@ -16,8 +16,8 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: debian:12
-      # Tests create network and mount namespaces. Docker's AppArmor profile forbids mounts.
-      options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN --security-opt apparmor=unconfined
+      # Tests create network and mount namespaces, and mount loop devices.
+      options: --init --privileged
     timeout-minutes: 360
     steps:
       # Without git, the checkout is an archive that .ci/stranger cannot clone.

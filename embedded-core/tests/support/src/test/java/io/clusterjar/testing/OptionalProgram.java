@@ -27,6 +27,7 @@ public enum OptionalProgram {
     IP("ip"),
     NFT("nft"),
     MOUNT("mount"),
+    MKFS_EXT4("mkfs.ext4"),
     UNSHARE("unshare"),
     NSENTER("nsenter"),
     NODE("node", "node.exe"),
