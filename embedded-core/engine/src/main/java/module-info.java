@@ -67,6 +67,8 @@ module io.clusterjar.engine {
             io.clusterjar.core,
             io.clusterjar.edge,
             io.clusterjar.server;
+    exports io.clusterjar.engine.persistence.aof to
+            io.clusterjar.core;
     exports io.clusterjar.engine.persistence.rdb to
             io.clusterjar.core,
             io.clusterjar.edge;
