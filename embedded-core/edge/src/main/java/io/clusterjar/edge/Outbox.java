@@ -32,7 +32,7 @@ import java.util.function.Function;
  *
  * <ul>
  *   <li>If the hash is deleted or evicted, the kept events arrive twice. Trimming or deleting the stream is safe.
- *   <li>The outbox looks for a loss every two seconds while it keeps events, and otherwise with the next event.
+ *   <li>The outbox looks for a loss every 2 to 30 seconds while it keeps events, and otherwise with the next event.
  *   <li>A virtual machine that resumes from a snapshot of its memory keeps its sender ID. The outbox detects that at
  *       its next delivery, logs a warning and sends all queued events, so those in the snapshot can arrive twice. If it
  *       is restarted before that delivery, and its clock was behind, events added since the snapshot can be skipped.

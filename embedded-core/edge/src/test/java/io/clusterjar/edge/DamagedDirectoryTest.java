@@ -242,7 +242,8 @@ class DamagedDirectoryTest {
             if (!atStart) {
                 edge.outbox().service().node().crash();
                 events.next(FILES_DAMAGED);
-                central.await().untilAsserted(() -> assertThatCode(() -> add(edge, 0, 1)).doesNotThrowAnyException());
+                central.await().untilAsserted(() -> assertThatCode(() -> add(edge, 0, 1))
+                        .doesNotThrowAnyException());
                 OutboxFixture.drain(edge);
                 assertThat(edge.outbox().lost()).isZero();
             }

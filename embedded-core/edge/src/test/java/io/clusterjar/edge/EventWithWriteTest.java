@@ -181,9 +181,7 @@ class EventWithWriteTest {
             Upstream upstream = Upstream.at("127.0.0.1", real.port()).user("shop", "secret");
             try (EdgeRedis edge =
                     EdgeRedis.builder(directory).outbox(upstream, "events").start()) {
-                edge.client()
-                        .withEvent(Map.of("sold", "tea"))
-                        .execute("DECR", "stock:tea");
+                edge.client().withEvent(Map.of("sold", "tea")).execute("DECR", "stock:tea");
                 drain(edge);
             }
 

@@ -21,7 +21,6 @@ import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import io.clusterjar.engine.slot.Slots;
 import io.clusterjar.engine.util.Bytes;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

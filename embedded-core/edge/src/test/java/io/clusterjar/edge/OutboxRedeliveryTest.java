@@ -27,8 +27,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The central server loses events that it has acknowledged. */
 class OutboxRedeliveryTest {
     private final OutboxFixture fixture = new OutboxFixture();
-    private final EmbeddedRedis central =
-            EmbeddedRedis.builder().engine(NodeEngine.EMBEDDED).config("save", "").start();
+    private final EmbeddedRedis central = EmbeddedRedis.builder()
+            .engine(NodeEngine.EMBEDDED)
+            .config("save", "")
+            .start();
     private final ClusterNode master = central.initialMaster();
 
     @TempDir
@@ -115,6 +117,25 @@ class OutboxRedeliveryTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
+    void shouldSendLostEventsAgainWhenOnlyAnEdgeReplicaHadThem(Kind kind) throws InterruptedException {
+        try (EdgeRedis edge = fixture.machine(directory.resolve("shop"), upstream(master))
+                .outboxWaitForReplicas(1)
+                .start()) {
+            try (EdgeRedis replica = EdgeRedis.builder(directory.resolve("replica"))
+                    .replicaOf(upstream(master))
+                    .start()) {
+                central.await().until("it is in sync", () -> replica.health().isReady());
+                kind.deliver(edge, 0, 3);
+            }
+            master.execute("FLUSHALL");
+
+            awaitReceived(range(0, 3));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void shouldRepeatNothingWhenAConsumerDeletesTheStream(Kind kind) throws InterruptedException {
         try (EdgeRedis edge = machine().start()) {
             kind.deliver(edge, 0, 3);
@@ -133,7 +154,8 @@ class OutboxRedeliveryTest {
         String segment = "AAAAPvaerz0AAAGLz+VoADEABnNlbmRlcgAAAAAAAAAAAAAAAAAAAAEAAzUt"
                 + "MQAAAAAAAAAHAAAAAQADNS0xAAAAAgAAAAFuAAAAAjQy";
         Files.write(
-                Files.createDirectories(directory.resolve("outbox/" + kind.folder)).resolve("000000000001.events"),
+                Files.createDirectories(directory.resolve("outbox/" + kind.folder))
+                        .resolve("000000000001.events"),
                 Base64.getDecoder().decode(segment));
 
         try (EdgeRedis edge = machine().start()) {

@@ -60,7 +60,9 @@ public final class BackupScheduler implements AutoCloseable {
      */
     public static BackupScheduler start(Machine machine, BackupSchedule schedule, Consumer<Path> writer) {
         BackupTarget.check(
-                machine.settings(), schedule.directory().resolve("backup.rdb"), "The backup directory " + schedule.directory());
+                machine.settings(),
+                schedule.directory().resolve("backup.rdb"),
+                "The backup directory " + schedule.directory());
         BackupScheduler scheduler = machine.closeLater(new BackupScheduler(machine, schedule, writer));
         machine.monitor()
                 .addReasons(Impact.DEGRADED, ReasonCode.BACKUP_FAILING, () -> scheduler.problems(System.nanoTime()));

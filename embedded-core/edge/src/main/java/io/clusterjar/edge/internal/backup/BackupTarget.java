@@ -43,8 +43,8 @@ public final class BackupTarget {
             requireOutsideMachines(written, subject);
             if (inputs.stream().map(BackupTarget::resolve).anyMatch(resolve(written)::equals)
                     || startOfOtherFile(written).contains(PEM)) {
-                throw new IllegalArgumentException(
-                        subject + " would replace " + written + ", which is a configuration, key or certificate. Use another place");
+                throw new IllegalArgumentException(subject + " would replace " + written
+                        + ", which is a configuration, key or certificate. Use another place");
             }
         }
     }
@@ -88,7 +88,8 @@ public final class BackupTarget {
             int aof = name.indexOf(".aof.");
             if (Files.exists(entry.resolveSibling(DamageCheck.AOF_MARKER))
                     || (aof >= 0 && Files.exists(entry.resolveSibling(name.substring(0, aof) + ".aof.manifest")))
-                    || (OWN_ENTRY.matcher(name).matches() && Files.exists(entry.resolveSibling(DataDirectory.RECORD)))) {
+                    || (OWN_ENTRY.matcher(name).matches()
+                            && Files.exists(entry.resolveSibling(DataDirectory.RECORD)))) {
                 return true;
             }
         }

@@ -123,7 +123,8 @@ final class CentralIds implements Redelivery.Target {
         Reply reply = call(time, NOTHING, known);
         Map<String, Cursor> stored = new HashMap<>();
         for (String sender : known.keySet()) {
-            stored.put(sender, Cursor.at(Long.parseLong(reply.at(2 + stored.size()).text())));
+            stored.put(
+                    sender, Cursor.at(Long.parseLong(reply.at(2 + stored.size()).text())));
         }
         return stored;
     }
@@ -153,7 +154,7 @@ final class CentralIds implements Redelivery.Target {
             command.addAll(event.fields());
         }
         timeEndMs = Long.MIN_VALUE;
-        Reply reply = central.execute(command);
+        Reply reply = batch.end().count() == 0 ? central.query(command) : central.execute(command);
         time = Long.parseLong(reply.at(0).text());
         timeEndMs = clockMs.getAsLong() + TIME_LIFE_MS;
         released.clear();

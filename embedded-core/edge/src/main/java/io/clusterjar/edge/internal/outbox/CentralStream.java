@@ -10,11 +10,15 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The stream on the central server, which is a standalone master or a cluster. Used by the forwarder thread. */
 final class CentralStream implements KeyEventDelivery.Central {
     /** The number of senders whose cursors are kept per stream. The least recently used one is deleted first. */
     static final int MAX_SENDERS = 10_000;
+
+    /** An idle connection is closed after this time, before a firewall drops it silently. */
+    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final String WAIT_MS = "2000";
     private static final Route.Policy POLICY = new Route.Policy(16, 0, false);
@@ -102,6 +106,7 @@ final class CentralStream implements KeyEventDelivery.Central {
     private final RoutingClient<Address> client;
     private Address node;
     private boolean knowsTopology;
+    private long lastSendNs = System.nanoTime();
 
     CentralStream(OutboxSettings settings, CentralNodes nodes, NameResolver names) {
         this.nodes = nodes;
@@ -135,7 +140,7 @@ final class CentralStream implements KeyEventDelivery.Central {
     Cursors read(List<String> senders) throws IOException {
         List<byte[]> command = EventQueue.words("EVAL", READ, "1", cursorsKey);
         command.addAll(EventQueue.words(senders.toArray(String[]::new)));
-        Reply reply = execute(command);
+        Reply reply = query(command);
         Map<String, Cursor> cursors = new HashMap<>();
         for (int i = 0; i < senders.size(); i++) {
             cursors.put(senders.get(i), Cursor.parse(reply.at(i + 1).text()));
@@ -145,6 +150,16 @@ final class CentralStream implements KeyEventDelivery.Central {
 
     @Override
     public Reply execute(List<byte[]> command) throws IOException {
+        return send(command, true);
+    }
+
+    @Override
+    public Reply query(List<byte[]> command) throws IOException {
+        return send(command, false);
+    }
+
+    private Reply send(List<byte[]> command, boolean durable) throws IOException {
+        lastSendNs = System.nanoTime();
         connections.recheck();
         if (!knowsTopology) {
             learnTopology();
@@ -154,7 +169,9 @@ final class CentralStream implements KeyEventDelivery.Central {
         knowsTopology = route.redirects().isEmpty();
         node = route.owner();
         accepted(reply);
-        awaitDurability(route.node());
+        if (durable) {
+            awaitDurability(route.node());
+        }
         connections.closeAllBut(node);
         return reply;
     }
@@ -221,6 +238,12 @@ final class CentralStream implements KeyEventDelivery.Central {
         List<Address> seeds = connections.seeds();
         node = seeds.get((seeds.indexOf(node) + 1) % seeds.size());
         knowsTopology = false;
+    }
+
+    void disconnectIfIdle() {
+        if (System.nanoTime() - lastSendNs >= IDLE_NS) {
+            disconnect();
+        }
     }
 
     /** Makes the current call and all later ones fail. Thread-safe. */

@@ -32,8 +32,8 @@ final class DamagedEvents {
         DamagedEvents events = new DamagedEvents();
         try {
             Path newest = children(nodeDirectory, "damaged-\\d+\\.appendonlydir").stream()
-                    .max(Comparator.comparing(
-                            set -> Integer.valueOf(String.valueOf(set.getFileName()).replaceAll("\\D", ""))))
+                    .max(Comparator.comparing(set ->
+                            Integer.valueOf(String.valueOf(set.getFileName()).replaceAll("\\D", ""))))
                     .orElse(null);
             for (Path file : newest == null ? List.<Path>of() : children(newest, ".*\\.incr\\.aof")) {
                 events.scan(file);

@@ -107,7 +107,10 @@ final class DeliveredFiles implements AutoCloseable {
         for (int i = 0; i < entries.size(); i++) {
             long unixMs = entries.get(i).unixMs();
             byte[] batch = batches.get(i);
-            content.putInt(batch.length).putInt(checksum(unixMs, batch)).putLong(unixMs).put(batch);
+            content.putInt(batch.length)
+                    .putInt(checksum(unixMs, batch))
+                    .putLong(unixMs)
+                    .put(batch);
         }
         return content.array();
     }

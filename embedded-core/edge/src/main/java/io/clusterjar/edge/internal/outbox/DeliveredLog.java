@@ -72,6 +72,7 @@ public final class DeliveredLog implements AutoCloseable {
     private @Nullable Segment open;
 
     private boolean loaded;
+    private long lastAddMs;
     private long lastNumber;
     private long events;
     private long bytes;
@@ -93,6 +94,7 @@ public final class DeliveredLog implements AutoCloseable {
         this.limits = limits;
         this.clockMs = clockMs;
         this.unixMs = unixMs;
+        lastAddMs = clockMs.getAsLong();
     }
 
     /** Returns false if the directory cannot be listed. The next call tries again. */
@@ -140,7 +142,8 @@ public final class DeliveredLog implements AutoCloseable {
         }
         if (senders.size() > MAX_SENDERS) {
             senders.entrySet().stream()
-                    .min((a, b) -> Long.compare(a.getValue().lastMs(), b.getValue().lastMs()))
+                    .min((a, b) ->
+                            Long.compare(a.getValue().lastMs(), b.getValue().lastMs()))
                     .ifPresent(oldest -> senders.remove(oldest.getKey()));
         }
     }
@@ -154,6 +157,7 @@ public final class DeliveredLog implements AutoCloseable {
     /** Stores batches, and returns when they are on disk. After a disk error, only their cursors are known. */
     void add(List<DeliveredBatch> batches) {
         long nowMs = clockMs.getAsLong();
+        lastAddMs = nowMs;
         if (load()) {
             List<Entry> unwritten = new ArrayList<>();
             for (DeliveredBatch batch : batches) {
@@ -204,6 +208,11 @@ public final class DeliveredLog implements AutoCloseable {
         return cursors;
     }
 
+    /** Returns the time since the last batch, or since the start. */
+    long idleMs() {
+        return clockMs.getAsLong() - lastAddMs;
+    }
+
     boolean hasEvents() {
         load();
         return !segments.isEmpty();
@@ -221,8 +230,9 @@ public final class DeliveredLog implements AutoCloseable {
     /** Deletes the oldest events until the rest fits into the limit beside the undelivered ones, and onto the disk. */
     void makeRoom(long queuedEvents, long queuedBytes) {
         load();
-        deleteWhile(() ->
-                events > limits.events() - queuedEvents || bytes > limits.bytes() - queuedBytes || files.isShortOfSpace());
+        deleteWhile(() -> events > limits.events() - queuedEvents
+                || bytes > limits.bytes() - queuedBytes
+                || files.isShortOfSpace());
     }
 
     /** Deletes the events that are {@link #KEEP_MS} old, and forgets the senders without a batch in {@code senderMs}. */

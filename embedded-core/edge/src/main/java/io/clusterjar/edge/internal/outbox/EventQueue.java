@@ -81,6 +81,7 @@ final class EventQueue implements AutoCloseable {
     private String deliveredId = "0-0";
     /** The number of events after {@link #deliveredId}. */
     private long undelivered;
+
     private volatile long size;
 
     EventQueue(NodeSource source, OutboxSettings settings) {
@@ -376,7 +377,8 @@ final class EventQueue implements AutoCloseable {
         String lastId = count();
         long missing = sender.isEmpty() && losses != knownLosses ? source.countDamaged(size) : before - undelivered;
         lostToDamage.addAndGet(Math.max(0, missing));
-        // The report of the damage can come later. The sender ends, because the central server may have its lost events.
+        // The report of the damage can come later. The sender ends, because the central server may have its lost
+        // events.
         boolean isDamaged = missing > 0 || size > undelivered || losses != knownLosses;
         knownLosses = losses;
         if (sender.isEmpty() || !sender.equals(state("sender")) || isDamaged) {

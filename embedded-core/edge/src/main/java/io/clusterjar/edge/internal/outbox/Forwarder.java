@@ -19,8 +19,6 @@ final class Forwarder implements AutoCloseable {
     private static final long MAX_BACKOFF_MS = 5000;
     /** The pause after a small batch. Without it, a steady writer would pay a second fsync for each event. */
     private static final long LINGER_MS = 20;
-    /** An idle connection is closed after this time, before a firewall drops it silently. */
-    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final String name;
     private final Delivery delivery;
@@ -31,7 +29,6 @@ final class Forwarder implements AutoCloseable {
     private final Semaphore work = new Semaphore(0);
     private final CountDownLatch closed = new CountDownLatch(1);
     private long backoffMs = MIN_BACKOFF_MS;
-    private long lastSendNs = System.nanoTime();
     /** Identifies the failure that was logged last, or is empty while delivery works. */
     private String failure = "";
 
@@ -82,9 +79,6 @@ final class Forwarder implements AutoCloseable {
     private void step() throws IOException, InterruptedException {
         beforeBatch.run();
         Delivery.Result result = delivery.deliverBatch();
-        if (result != Delivery.Result.NOTHING_QUEUED) {
-            lastSendNs = System.nanoTime();
-        }
         String recovery = failure.isEmpty() ? "" : confirmRecovery(result);
         backoffMs = MIN_BACKOFF_MS;
         monitor.clearCondition(name);
@@ -92,10 +86,8 @@ final class Forwarder implements AutoCloseable {
             monitor.info(EdgeEvent.Type.OUTBOX, null, recovery);
             failure = "";
         }
-        if (result == Delivery.Result.NOTHING_QUEUED
-                && !work.tryAcquire(delivery.pollMs(), TimeUnit.MILLISECONDS)
-                && System.nanoTime() - lastSendNs >= IDLE_NS) {
-            central.disconnect();
+        if (result == Delivery.Result.NOTHING_QUEUED && !work.tryAcquire(delivery.pollMs(), TimeUnit.MILLISECONDS)) {
+            central.disconnectIfIdle();
         }
         if (result == Delivery.Result.SMALL_BATCH) {
             closed.await(LINGER_MS, TimeUnit.MILLISECONDS);

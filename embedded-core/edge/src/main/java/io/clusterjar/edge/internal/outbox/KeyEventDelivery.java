@@ -28,6 +28,11 @@ public final class KeyEventDelivery implements Delivery {
         /** Runs a command on the stream's master, and returns a reply that is no error once it is durable enough. */
         Reply execute(List<byte[]> command) throws IOException;
 
+        /** Like {@link #execute}, for a command without events, which need not be durable. */
+        default Reply query(List<byte[]> command) throws IOException {
+            return execute(command);
+        }
+
         /** Makes the next command use a new connection, and another node of a cluster. */
         default void disconnect() {}
     }

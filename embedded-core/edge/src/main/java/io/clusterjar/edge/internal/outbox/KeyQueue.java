@@ -133,7 +133,10 @@ public final class KeyQueue implements AutoCloseable {
                     found.get(i).text(), Bytes.latin1(found.get(i + 1).text())));
         }
         if (!events.isEmpty()) {
-            averageBytes = events.stream().mapToLong(event -> Event.lengthBytes(event.fields())).sum() / events.size();
+            averageBytes = events.stream()
+                            .mapToLong(event -> Event.lengthBytes(event.fields()))
+                            .sum()
+                    / events.size();
         }
         return events;
     }

@@ -149,11 +149,12 @@ public final class OutboxService implements AutoCloseable {
      *
      * @param directory the place of the delivered events
      */
-    public static OutboxService onSharedNode(ClusterNode node, Path directory, OutboxSettings settings, Monitor monitor) {
+    public static OutboxService onSharedNode(
+            ClusterNode node, Path directory, OutboxSettings settings, Monitor monitor) {
         NameResolver names =
                 Handles.server(node).deployment().launcher().runtime().names();
-        OutboxService service =
-                new OutboxService(() -> node, directory, List.of(), () -> 0, settings, names, monitor, SHARED_POLL_MS, () -> {});
+        OutboxService service = new OutboxService(
+                () -> node, directory, List.of(), () -> 0, settings, names, monitor, SHARED_POLL_MS, () -> {});
         service.queue.open();
         service.queue.restore(service.centralNodes);
         service.forwarder.start();

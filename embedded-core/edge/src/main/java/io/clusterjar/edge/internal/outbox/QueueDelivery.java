@@ -128,7 +128,8 @@ final class QueueDelivery implements Delivery, Redelivery.Target {
 
     @Override
     public boolean resend(Cursor stored, DeliveredBatch batch) throws IOException {
-        Cursor start = new Cursor(batch.first(), batch.end().lastId(), batch.end().checksum());
+        Cursor start =
+                new Cursor(batch.first(), batch.end().lastId(), batch.end().checksum());
         return central.append(batch.sender(), stored, start, batch.events()).equals(batch.end());
     }
 
@@ -164,8 +165,8 @@ final class QueueDelivery implements Delivery, Redelivery.Target {
     private void reportCopy(String sender) {
         if (!sender.equals(copiedSender)) {
             copiedSender = sender;
-            warnings.accept("The outbox directory was damaged, or is a clone or an old image: " + target + " has later events from it. "
-                    + "Queued events that were already delivered are skipped");
+            warnings.accept("The outbox directory was damaged, or is a clone or an old image: " + target
+                    + " has later events from it. " + "Queued events that were already delivered are skipped");
         }
     }
 

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class Redelivery {
     /** The time between two comparisons of the cursors while delivered events are kept. */
     static final long CHECK_MS = 2000;
+    /** That time grows to this while nothing is delivered, because the link may be metered. */
+    static final long MAX_CHECK_MS = 30_000;
+
+    private static final int IDLE_DIVISOR = 10;
 
     /** The cursors on the central server. */
     interface Target {
@@ -47,7 +51,7 @@ final class Redelivery {
     /** The events of each sender that {@link #lost} includes, so that a repeated loss does not count them again. */
     private final Map<String, Gap> counted = new HashMap<>();
 
-    private long nextCheckMs = Long.MIN_VALUE;
+    private long lastCheckMs = Long.MIN_VALUE;
     private boolean unfinished;
     private long resent;
     private String awaitedGap = "";
@@ -68,7 +72,11 @@ final class Redelivery {
 
     /** Returns true if the cursors should be compared, although no delivery has found a difference. */
     boolean isDue() {
-        return unfinished || (log.hasEvents() && clockMs.getAsLong() >= nextCheckMs);
+        return unfinished || (log.hasEvents() && clockMs.getAsLong() >= lastCheckMs + periodMs());
+    }
+
+    private long periodMs() {
+        return Math.min(MAX_CHECK_MS, Math.max(CHECK_MS, log.idleMs() / IDLE_DIVISOR));
     }
 
     /**
@@ -91,7 +99,7 @@ final class Redelivery {
 
     /** Returns once the central server has every event that it had acknowledged, apart from those counted as lost. */
     void run() throws IOException {
-        nextCheckMs = clockMs.getAsLong() + CHECK_MS;
+        lastCheckMs = clockMs.getAsLong();
         for (Pass pass = new Pass(); pass.isNeeded(); pass = new Pass()) {
             unfinished = true;
             pass.run();

@@ -53,7 +53,9 @@ class SiteRedeliveryTest {
             write(site, clients, outbox);
             outbox.emptyCentralServer();
             write(site, clients, outbox);
-            site.cluster.await().until("all have arrived", () -> outbox.delivered().size() >= acknowledged.size());
+            site.cluster
+                    .await()
+                    .until("all have arrived", () -> outbox.delivered().size() >= acknowledged.size());
             if (change == Change.FAILOVER) {
                 site.run(120_000); // the central server forgets released IDs
                 site.start(0, false);
@@ -92,6 +94,7 @@ class SiteRedeliveryTest {
             assertThat(clients.call(1, options, "DECR", key).failure()).isEmpty();
             acknowledged.add(value);
         }
-        site.cluster.await().until("the queues are empty", () -> outbox.findUndelivered().isEmpty());
+        site.cluster.await().until("the queues are empty", () -> outbox.findUndelivered()
+                .isEmpty());
     }
 }

@@ -72,7 +72,8 @@ class KeyEventDeliveryTest {
     private KeyEventDelivery delivery(KeyEventDelivery.Central link) {
         KeyQueue queue =
                 new KeyQueue(Handles.server(EdgeHandles.deployment(edge).node(0)));
-        return new KeyEventDelivery(List.of(queue), MemoryLogs.create(() -> nowMs), "events", link, () -> nowMs, warning -> {});
+        return new KeyEventDelivery(
+                List.of(queue), MemoryLogs.create(() -> nowMs), "events", link, () -> nowMs, warning -> {});
     }
 
     private void deliverAndRelease() throws IOException {
@@ -149,7 +150,7 @@ class KeyEventDeliveryTest {
 
         master.execute("FLUSHALL");
         down.set(false);
-        nowMs += Redelivery.CHECK_MS;
+        nowMs += Redelivery.MAX_CHECK_MS;
         delivery.deliverBatch();
         assertThat(master.execute("XLEN", "events")).isEqualTo(1L);
 

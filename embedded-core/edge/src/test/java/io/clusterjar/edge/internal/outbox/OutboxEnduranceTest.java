@@ -50,7 +50,8 @@ class OutboxEnduranceTest {
         queue.open();
         queue.add(EventQueue.words("sale", "1"));
         CentralStream central = new CentralStream(settings, new CentralNodes(settings), machine.names());
-        Delivery delivery = new QueueDelivery(queue, MemoryLogs.create(() -> 0), central, 0, () -> 0, warning -> {}, () -> {});
+        Delivery delivery =
+                new QueueDelivery(queue, MemoryLogs.create(() -> 0), central, 0, () -> 0, warning -> {}, () -> {});
         return new Forwarder("outbox", delivery, central, machine.monitor(), () -> {});
     }
 }
