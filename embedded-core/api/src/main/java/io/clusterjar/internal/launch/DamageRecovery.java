@@ -3,7 +3,6 @@ package io.clusterjar.internal.launch;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.node.DamageCheck;
 import io.clusterjar.engine.node.DamagedFiles;
-import io.clusterjar.engine.persistence.aof.AofPrefix;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.timeline.EventKind;
 import java.lang.System.Logger.Level;
@@ -72,10 +71,11 @@ public final class DamageRecovery {
                             + " times. Check the disk, and remove " + files.location(),
                     cause);
         }
-        ServerConfig config = node.definition().config();
-        AofPrefix intact = cause != null && config.keepsDataBeforeDamage() ? AofPrefix.find(node.disk(), config) : null;
-        if (intact != null) {
-            report(node, "starts with the data before the damage: ", files.setAsideAfter(intact, damage));
+        String rest = cause != null && node.definition().config().keepsDataBeforeDamage()
+                ? files.setAsideFromDamage(damage)
+                : null;
+        if (rest != null) {
+            report(node, "starts with the data before the damage: ", rest);
         } else {
             report(node, STARTS_EMPTY, files.setAside(damage));
         }

@@ -38,11 +38,13 @@ public final class DamagedFiles {
     private static final String KEPT = "restored-from";
 
     private final Disk disk;
+    private final ServerConfig config;
     private final String aofPrefix;
 
     public DamagedFiles(Disk disk, ServerConfig config) {
         aofPrefix = config.aofPrefix();
         this.disk = disk;
+        this.config = config;
     }
 
     /** Returns true if the file belongs to a set. */
@@ -79,8 +81,12 @@ public final class DamagedFiles {
         return finish(set, reason);
     }
 
-    /** Moves only the part of the AOF that follows {@code intact} to a new set, and returns its reason and location. */
-    public String setAsideAfter(AofPrefix intact, String reason) {
+    /** Like {@link #setAside}, but leaves the AOF before its damage. Returns null if no checksum locates that. */
+    public @Nullable String setAsideFromDamage(String reason) {
+        AofPrefix intact = AofPrefix.find(disk, config);
+        if (intact == null) {
+            return null;
+        }
         String set = nextSet();
         try {
             intact.copyRest(file -> nameIn(set, file));
