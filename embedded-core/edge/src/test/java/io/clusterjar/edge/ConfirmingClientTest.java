@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Fault;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.edge.internal.machine.MachineLauncher;
+import io.clusterjar.testing.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +85,24 @@ class ConfirmingClientTest {
                 Jedis jedis = new Jedis("127.0.0.1", edge.port(), 20_000)) {
             jedis.set("k", "1");
             assertThat(jedis.waitAOF(0, 0, 1).getKey()).isZero();
+        }
+    }
+
+    @Test
+    void shouldServeAsAReplicaAfterReplicaofAndConfirmAgainAsAMaster() throws Exception {
+        try (EmbeddedRedis central = EmbeddedRedis.builder().start();
+                EdgeRedis edge =
+                        EdgeRedis.builder(directory).config("appendfsync", "no").start();
+                Jedis jedis = new Jedis("127.0.0.1", edge.port(), 20_000)) {
+            central.node(0).execute("SET", "k", "central");
+            jedis.replicaof("127.0.0.1", central.node(0).port());
+            Poll.until("it has the data", () -> "central".equals(edge.client().get("k")));
+            Poll.until("health names the option", () -> edge.health().toString().contains("replicaOf"));
+
+            jedis.replicaofNoOne();
+
+            jedis.set("k", "own");
+            assertThat(jedis.waitAOF(0, 0, 1).getKey()).isEqualTo(1);
         }
     }
 

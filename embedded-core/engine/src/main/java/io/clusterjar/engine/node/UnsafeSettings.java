@@ -27,7 +27,8 @@ final class UnsafeSettings {
             return found;
         }
         if (config.confirmsReplies() && parts.replication.isReplica()) {
-            found.add("does not confirm its replies, because it is a replica. Send REPLICAOF NO ONE");
+            found.add("does not confirm its replies, because it is a replica. Send REPLICAOF NO ONE, or restart it with"
+                    + " replicaOf (--replica-of)");
         }
         if (!ClientListeners.listensOnTcp(config)) {
             found.add("accepts no TCP connections. Set the parameters bind and port again");
