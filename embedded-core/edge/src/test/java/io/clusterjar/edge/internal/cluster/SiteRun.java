@@ -11,6 +11,7 @@ import io.clusterjar.engine.config.SimulatedDisk;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,6 +27,9 @@ final class SiteRun {
         {3, 2}, {3, 2}, {3, 2}, {3, 2}, {3, 2}, {3, 2}, {3, 2}, {3, 2}, {3, 2}, {3, 2},
         {3, 2}, {3, 2}, {3, 1}, {4, 2}, {2, 1}, {4, 1}, {3, 0}, {5, 2}, {3, 1}, {3, 2}
     };
+
+    /** These have found a fault with {@code confirmReplies(false)}, which two in seven of the other seeds have too. */
+    private static final Set<Long> UNCONFIRMED_SEEDS = Set.of(167L, 560L, 20_782L);
 
     private static final long RECOVERY_LIMIT_MS = 180_000;
 
@@ -52,7 +56,7 @@ final class SiteRun {
             boolean usesNames,
             boolean driversBackOff,
             boolean confirmsReplies) {
-        static Options draw(long seed, Theme theme, int replicas) {
+        static Options draw(long seed, Theme theme) {
             Random random = new Random(seed * 0x9e3779b97f4a7c15L);
             ServerVersion[] versions = ServerVersion.values();
             return new Options(
@@ -63,7 +67,7 @@ final class SiteRun {
                     random.nextInt(4) == 0,
                     random.nextInt(3) == 0,
                     random.nextInt(4) > 0 && seed >= FIRST_SEED_WITH_BACKOFF,
-                    replicas == 2 && (seed % 7 == 3 || seed % 7 == 5));
+                    seed % 7 != 1 && seed % 7 != 4 && !UNCONFIRMED_SEEDS.contains(seed));
         }
     }
 
@@ -71,7 +75,7 @@ final class SiteRun {
     SiteRun(long seed, InjectedBug bug, SiteOracle.Totals totals) {
         int[] shape = SHAPES[(int) (seed % SHAPES.length)];
         firstTheme = Theme.values()[(int) (seed % Theme.countAt(seed))];
-        Options options = Options.draw(seed, firstTheme, shape[1]);
+        Options options = Options.draw(seed, firstTheme);
         name = "seed " + seed + " (" + shape[0] + " machines, replicas=" + shape[1] + ")";
         site = new SimulatedSite(seed, shape[0], shape[0], shape[1], options.usesNames, builder -> {
             builder.version(options.version)
