@@ -29,8 +29,8 @@ final class Host implements AutoCloseable {
             List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
 
     String address;
-    /** Applies from the next start. */
-    boolean confirmsReplies;
+    /** False sets {@code confirmReplies(false)} from the next start. */
+    boolean confirmsReplies = true;
 
     private final String name;
     private final Path disk;

@@ -63,7 +63,10 @@ class ThreeJvmsTest {
     private @Nullable Namespace hub;
     private String redisCli = "";
     private String lastView = "";
-    private int replicas = 1;
+    private int replicas = 2;
+    /** False if the applications leave the number of replicas to the library. */
+    private boolean setsReplicas;
+
     private String library = "";
     private List<String> networkWorkers = List.of();
 
@@ -101,9 +104,17 @@ class ThreeJvmsTest {
     }
 
     @Test
+    @Tag("long")
+    @Timeout(480)
+    void shouldKeepReplicatedWritesThroughTheSameFaultsWithOneReplicaAndUnconfirmedReplies() throws Throwable {
+        setReplicas(1);
+        hosts.forEach(host -> host.confirmsReplies = false);
+        shouldKeepWritesThroughRollingRestartKillPartitionAndFullDisk();
+    }
+
+    @Test
     @Timeout(480)
     void shouldKeepConfirmedWritesWhenAMachineReturnsLateWithAnothersAddressAndADamagedAof() throws Throwable {
-        replicas = 2;
         runSite(() -> {
             Host moved = hosts.get(1);
             Host late = hosts.get(2);
@@ -125,7 +136,7 @@ class ThreeJvmsTest {
             Objects.requireNonNull(hub).run(IP, "neighbour", "flush", "all");
             start(late);
 
-            verify(key -> key.startsWith(PLAIN));
+            verify(key -> false);
             assertThat(log)
                     .filteredOn(line -> line.contains("a file is damaged"))
                     .hasSizeGreaterThanOrEqualTo(3);
@@ -138,7 +149,7 @@ class ThreeJvmsTest {
     @Timeout(480)
     @EnabledIfSystemProperty(named = RELEASED_JAR, matches = ".+")
     void shouldKeepWritesWhenARollingRestartUpgradesTheLibrary(int replicaCount) throws Throwable {
-        replicas = replicaCount;
+        setReplicas(replicaCount);
         library = System.getProperty(RELEASED_JAR);
         assumeTrue(replicas == 1 || canConfirm(library), "that release has no waitingForMajority()");
         runSite(() -> {
@@ -148,11 +159,39 @@ class ThreeJvmsTest {
         });
     }
 
+    /** Needs the {@code clusterjar.jar} of a release whose defaults are one replica and unconfirmed replies. */
+    @Test
+    @Timeout(480)
+    @EnabledIfSystemProperty(named = RELEASED_JAR, matches = ".+")
+    void shouldKeepWritesWhenTheProbesLeadASiteWithDefaultOptionsThroughAnUpgrade() throws Throwable {
+        replicas = 1;
+        library = System.getProperty(RELEASED_JAR);
+        runSite(() -> {
+            library = "";
+            for (Host host : hosts) {
+                Poll.until(host.address + " need not wait to stop", () -> probe(host, "/stoppable") == 409);
+                log.add("--- SIGTERM of " + host.address);
+                host.terminate();
+                if (host == hosts.get(1)) { // outlasts the patience of the upgraded machine's health
+                    Poll.until("a shard waits for its copy", () -> probe(hosts.get(0), "/ready") == 503);
+                }
+                start(host);
+                Poll.until(host.address + " has synced", () -> probe(host, "/synced") == 200);
+            }
+            verify(key -> false);
+            for (Host host : hosts) {
+                Poll.until(host.address + " has no reason", () -> get(host, "/ready")
+                        .matches("(?s).*\r\n\r\nready\\s*"));
+            }
+            assertThat(log).noneMatch(line -> line.contains("closes before its handover has finished"));
+            survive("kill -9", hosts.get(0), Host::kill, this::start);
+        });
+    }
+
     @Test
     @Tag("long")
     @Timeout(480)
     void shouldGiveLettuceALinearizableHistoryWhenRepliesAreConfirmed() throws Throwable {
-        hosts.forEach(host -> host.confirmsReplies = true);
         runLettuce("PASS", () -> {
             survive("kill -9", hosts.get(0), Host::kill, this::start);
             survive("pause", hosts.get(1), host -> host.signal("STOP"), host -> host.signal("CONT"));
@@ -165,8 +204,28 @@ class ThreeJvmsTest {
     @Tag("long")
     @Timeout(480)
     void shouldFindAViolationInTheHistoryOfLettuceWhenRepliesAreNotConfirmed() throws Throwable {
+        hosts.forEach(host -> host.confirmsReplies = false);
         runLettuce(
                 "VIOLATION", () -> survive("no output", hosts.get(2), host -> host.dropOutgoing(CLIENT), Host::heal));
+    }
+
+    private void setReplicas(int count) {
+        replicas = count;
+        setsReplicas = true;
+    }
+
+    /** Returns the status of an HTTP probe, or 0 if the port is closed. */
+    private int probe(Host host, String path) throws Exception {
+        String response = get(host, path);
+        return response.startsWith("HTTP/") ? Integer.parseInt(response.split(" ", -1)[1]) : 0;
+    }
+
+    private String get(Host host, String path) throws Exception {
+        String url = "http://" + host.address + ":" + WritingApplication.HTTP_PORT + path;
+        lastView = Objects.requireNonNull(hub)
+                .tryRun(List.of("curl", "--silent", "--include", "--noproxy", "*", "--max-time", "5", url), "")
+                .output();
+        return lastView;
     }
 
     private static boolean canConfirm(String jar) throws IOException {
@@ -177,7 +236,6 @@ class ThreeJvmsTest {
     }
 
     private void runLettuce(String verdict, Executable faults) throws Throwable {
-        replicas = 2;
         runSite(() -> {
             List<String> command = OtherJvm.command(
                     System.getProperty("java.home"),
@@ -247,7 +305,7 @@ class ThreeJvmsTest {
         void applyTo(Host host) throws Exception;
     }
 
-    /** A failover may lose only writes to the failed master that did not wait for a replica. */
+    /** Without confirmed replies, a failover may lose writes to the failed master that did not wait for a replica. */
     private void survive(String name, Host victim, Action fault, Action repair) throws Exception {
         NodeLine failed = masters(victim).stream()
                 .filter(master -> master.host().equals(victim.address))
@@ -261,10 +319,12 @@ class ThreeJvmsTest {
                                 .filter(master -> !master.host().equals(victim.address))
                                 .count()
                         == hosts.size());
-        awaitWrites(hosts.stream()
-                .filter(host -> host != victim)
-                .map(host -> PLAIN + host.run())
-                .toList());
+        if (replicas > 1 || !victim.confirmsReplies) { // otherwise two shards wait for their second copy
+            awaitWrites(hosts.stream()
+                    .filter(host -> host != victim)
+                    .map(host -> PLAIN + host.run())
+                    .toList());
+        }
         log.add("--- repair of " + victim.address);
         repair.applyTo(victim);
         verify(key -> !victim.confirmsReplies && key.startsWith(PLAIN) && failed.owns(EmbeddedCluster.slotOf(key)));
@@ -361,7 +421,11 @@ class ThreeJvmsTest {
     }
 
     private void start(Host host) throws IOException {
-        host.start(PEERS, replicas, library, line -> onOutput(host.address, line));
+        host.start(
+                PEERS,
+                setsReplicas ? replicas : WritingApplication.DEFAULTS,
+                library,
+                line -> onOutput(host.address, line));
     }
 
     private void onOutput(String address, String line) {

@@ -21,7 +21,12 @@ public final class WritingApplication {
     static final String PLAIN = "plain:";
     static final String REPLICATED = "replicated:";
 
-    /** The system property that turns {@code confirmReplies} on. */
+    static final int HTTP_PORT = 9121;
+
+    /** In place of the number of replicas, leaves that option and {@code appendfsync} unset. */
+    static final int DEFAULTS = -1;
+
+    /** The system property that turns {@code confirmReplies} off if it is false. */
     static final String CONFIRM_REPLIES = "confirmReplies";
 
     /** Limits the rate, so that three JVMs leave CPU time for the other tests. */
@@ -35,11 +40,14 @@ public final class WritingApplication {
                 .bind(args[2])
                 .port(PORT)
                 .password(PASSWORD)
-                .replicas(replicas)
                 .peers(Arrays.copyOfRange(args, 4, args.length))
-                .config("cluster-node-timeout", "3000")
-                .config("appendfsync", replicas == 1 ? "always" : "everysec");
-        EdgeRedis edge = (Boolean.getBoolean(CONFIRM_REPLIES) ? options.confirmReplies(true) : options).start();
+                .config("cluster-node-timeout", "3000");
+        if (replicas == DEFAULTS) {
+            options.http(args[2], HTTP_PORT);
+        } else {
+            options.replicas(replicas).config("appendfsync", replicas == 1 ? "always" : "everysec");
+        }
+        EdgeRedis edge = (Boolean.getBoolean(CONFIRM_REPLIES) ? options : options.confirmReplies(false)).start();
         EdgeClient client = edge.client().withTimeout(Duration.ofSeconds(90));
         new Thread(() -> write(client, PLAIN + args[0])).start();
         EdgeClient waiting = replicas == 1 ? client.waitingForReplicas(1) : client.waitingForMajority();
