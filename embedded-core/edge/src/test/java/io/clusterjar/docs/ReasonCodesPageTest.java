@@ -168,7 +168,7 @@ class ReasonCodesPageTest {
                         "Check the disk, and move the `damaged-*` directories away.");
             case MISCONFIGURED ->
                 row(
-                        "Machines differ in `--modules`, `--confirm-replies` or `--outbox`, `--peers` "
+                        "Machines differ in `--replicas`, `--modules`, `--confirm-replies` or `--outbox`, `--peers` "
                                 + "lacks this machine, an [address](../guides/edge/edge-deployment.md"
                                 + "#addresses-containers-and-nat) is unreachable, "
                                 + "a replica or a machine without `--outbox` has queued events, "
@@ -195,7 +195,7 @@ class ReasonCodesPageTest {
                         "A machine, a master or a required replica is unreachable. A new site needs all peers, and "
                                 + "two machines cannot fail over.",
                         "Slots are unserved, or a single master lacks `min-replicas-to-write`",
-                        "Start the machine, check its ports and `--replicas`, or [replace "
+                        "Start the machine, check its ports, or [replace "
                                 + "it](../guides/edge/edge-deployment.md#replace-a-dead-machine).");
             case QUORUM_LOST ->
                 row(
@@ -223,7 +223,7 @@ class ReasonCodesPageTest {
             case WRITES_UNCONFIRMED ->
                 row(
                         "A shard has a master, but too few current copies to confirm a write",
-                        "`--confirm-replies` is set",
+                        "Unless `--confirm-replies=false`",
                         "Start the missing machines, or wait for a resync. Otherwise check the MTU, and that each disk"
                                 + " has space for a snapshot. Begin with the master's machine.");
             case UNKNOWN ->

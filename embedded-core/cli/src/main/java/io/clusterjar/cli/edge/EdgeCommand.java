@@ -27,6 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
         name = "edge",
         description = {
             "Run one machine of an edge deployment, with production defaults.",
+            "By default, a master replies once a majority of the copies has fsynced the data.",
             "It logs its events and runs until SIGTERM or Ctrl-C. It has no control API."
         },
         footer = {
