@@ -44,6 +44,17 @@ class EdgeCommandTest {
         again.succeeds();
     }
 
+    @ParameterizedTest
+    @CsvSource({"--name=shop, 1", "--confirm-replies, 1", "--confirm-replies=false, 0"})
+    void shouldFsyncBeforeItRepliesUnlessTheFlagIsFalse(String flag, long fsynced) throws Exception {
+        try (Invocation edge = edge("data", Map.of(), flag, "--config", "appendfsync=no");
+                Jedis jedis = new Jedis(LOOPBACK, portOf(edge), 60_000)) {
+            jedis.set("cart:42", "book");
+
+            assertThat(jedis.waitAOF(0, 0, 1).getKey()).isEqualTo(fsynced);
+        }
+    }
+
     @Test
     void shouldTakeSecretsFromVariablesAndFilesAndNeverPrintThem() throws Exception {
         Path file = Files.writeString(home.resolve("password"), "central-secret\r\n");

@@ -78,8 +78,8 @@ class EdgeStatusCommandTest {
     @Test
     @Tag("slow")
     void shouldShowEachMachineOfASiteAsItFormsAndLosesOne() throws IOException {
-        int port = FreePorts.consecutive(6);
-        String[] peers = IntStream.of(0, 2, 4)
+        int port = FreePorts.consecutive(9);
+        String[] peers = IntStream.of(0, 3, 6)
                 .mapToObj(offset -> LOOPBACK + ":" + (port + offset))
                 .toArray(String[]::new);
         List<EdgeRedis> machines = new ArrayList<>();
@@ -87,7 +87,7 @@ class EdgeStatusCommandTest {
             for (int i = 0; i < peers.length; i++) {
                 machines.add(EdgeRedis.builder(home.resolve("machine-" + i))
                         .name("shop-" + i)
-                        .port(port + 2 * i)
+                        .port(port + 3 * i)
                         .password("secret")
                         .peers(peers)
                         .start());
@@ -101,10 +101,10 @@ class EdgeStatusCommandTest {
                 assertThat(site.findValuesAsText("address")).containsExactly(peers);
                 assertThat(site.findValuesAsText("role"))
                         .containsOnly("master", "replica")
-                        .hasSize(6);
+                        .hasSize(9);
                 assertThat(site.findValues("lagBytes"))
                         .filteredOn(JsonNode::isNumber)
-                        .hasSize(3);
+                        .hasSize(6);
                 assertThat(site.findValues("slots")).allMatch(JsonNode::isTextual);
             });
 

@@ -428,7 +428,7 @@ public final class EdgeRedisBuilder {
      *
      * <p>The default is true, whatever {@code appendfsync} is. With false, a power cut or a failover can lose
      * acknowledged writes. Use the same value on all machines. A {@linkplain #replicaOf replica of a central server}
-     * confirms nothing, and {@link #start()} rejects true for it.
+     * confirms nothing, also after {@code REPLICAOF NO ONE}, and {@link #start()} rejects true for it.
      *
      * <p>If the master is replaced, or a reply is not confirmed within 10 seconds, the connection is closed and the
      * outcome is unknown. Reads from replicas, pub/sub, the time at which a key expires, statistics such as {@code

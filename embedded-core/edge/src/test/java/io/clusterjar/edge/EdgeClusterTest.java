@@ -61,6 +61,24 @@ class EdgeClusterTest {
 
     @Test
     @Tag("slow")
+    void shouldHandOverWithOneReplicaAndServeOnceTheMachineReturns() throws IOException {
+        options = builder -> builder.replicas(1);
+        form(3);
+        write();
+
+        machines.remove(0).close();
+
+        assertThat(machines.values().stream()
+                        .mapToInt(EdgeClusterTest::slotCount)
+                        .sum())
+                .isEqualTo(16_384);
+        assertThat(CapturedLog.lines()).noneMatch(line -> line.contains("before its handover has finished"));
+        start(0, 3);
+        assertKeys(machines.get(1));
+    }
+
+    @Test
+    @Tag("slow")
     void shouldKeepTheDataWhenAMasterReturnsAtOnceWithoutItsAof() throws IOException {
         form(3);
         write();
@@ -144,9 +162,9 @@ class EdgeClusterTest {
     @Test
     void shouldRefuseImpossibleSettings() {
         assertRefused(builder -> builder.peers("a:1000", "b:1000").replicas(2), "replicas=2 needs at least 3 machines");
-        assertRefused(builder -> builder.peers("a:1000", 1), "replicas=1 needs at least 2 machines");
+        assertRefused(builder -> builder.peers("a:1000", 1).replicas(1), "replicas=1 needs at least 2 machines");
         assertRefused(builder -> builder.peers("a:1000", 33), "peers has 33 machines; use 1 to 32");
-        assertRefused(builder -> builder.peers("a:1000", 3).minReplicasToWrite(2), "exceeds replicas=1");
+        assertRefused(builder -> builder.peers("a:1000", 3).minReplicasToWrite(3), "exceeds replicas=2");
         assertRefused(builder -> builder.peers("a:1000", "a:1001"), "a:1000 and a:1001 overlap");
         assertRefused(builder -> builder.peers("a:55535", "b:1000"), "no room for the bus ports");
         assertRefused(builder -> builder.peers("a"), "peer=a is not host:port");
@@ -233,7 +251,7 @@ class EdgeClusterTest {
     }
 
     private void write() {
-        EdgeClient client = machines.get(0).client().waitingForReplicas(1);
+        EdgeClient client = machines.get(0).client();
         for (int i = 0; i < KEYS; i++) {
             client.set("key" + i, "value" + i);
         }
@@ -246,6 +264,6 @@ class EdgeClusterTest {
     }
 
     private static String freePeer() {
-        return "127.0.0.1:" + FreePorts.consecutive(2);
+        return "127.0.0.1:" + FreePorts.consecutive(3);
     }
 }

@@ -43,7 +43,7 @@ class EdgeSiteFaultsTest {
                 .port(6379)
                 .peers("till-1:6379", "till-2:6379", "till-3:6379"))) {
             EdgeClient client = site.machine(0).client().waitingForMajority().withTimeout(Duration.ofSeconds(1));
-            inject(site, "partition node-1,node-2 rest planes=replication");
+            inject(site, "partition node-1,node-2,node-3 rest planes=replication");
 
             assertThat(SentWrite.failureOf(() -> client.execute("FT.SUGADD", "b", "word", "1")))
                     .isInstanceOf(UnconfirmedWriteException.class);
@@ -53,11 +53,11 @@ class EdgeSiteFaultsTest {
     @Test
     void shouldReportAPeerWhenItsNameDoesNotResolve() {
         try (EdgeSite site = start()) {
-            Fault dns = inject(site, "dns node-1,node-2 name=node-5 fail=true");
+            Fault dns = inject(site, "dns node-1,node-2,node-3 name=node-7 fail=true");
 
             site.restart(0); // with an empty name cache
             site.deployment().await().until("an event reports the name", () -> events.stream()
-                    .anyMatch(text -> text.contains("node-5 does not resolve")));
+                    .anyMatch(text -> text.contains("node-7 does not resolve")));
 
             dns.close();
             site.awaitPlacement();
@@ -67,12 +67,12 @@ class EdgeSiteFaultsTest {
     @Test
     void shouldStayReadyAndReportANameWhileItsLastAnswerIsUsed() {
         try (EdgeSite site = start()) {
-            Fault dns = inject(site, "dns node-1 name=node-5 fail=true");
+            Fault dns = inject(site, "dns node-1 name=node-7 fail=true");
 
             site.deployment().await().untilAsserted(() -> assertThat(
                             site.machine(0).health().reasons())
                     .containsExactly(
-                            "the name node-5 does not resolve; its last known address 127.0.0.1 is still used"));
+                            "the name node-7 does not resolve; its last known address 127.0.0.1 is still used"));
             assertThat(site.machine(0).health().isReady()).isTrue();
 
             dns.close();
@@ -104,8 +104,8 @@ class EdgeSiteFaultsTest {
             site.machine(0).client().waitingForMajority().set("stock", "7");
 
             site.machine(1).close();
-            inject(site, "damage-file node-3 mode=missing");
-            inject(site, "lose-disk node-4");
+            inject(site, "damage-file node-4 mode=missing");
+            inject(site, "lose-disk node-5,node-6");
             site.restart(1);
 
             site.awaitPlacement();
@@ -119,7 +119,7 @@ class EdgeSiteFaultsTest {
         try (EdgeSite site = start()) {
             site.machine(0).client().waitingForMajority().set("stock", "7");
 
-            inject(site, "address node-3,node-4 host=127.0.0.2");
+            inject(site, "address node-4,node-5,node-6 host=127.0.0.2");
 
             site.awaitPlacement();
             assertThat(site.nodes(1)).allMatch(node -> node.host().equals("127.0.0.2"));

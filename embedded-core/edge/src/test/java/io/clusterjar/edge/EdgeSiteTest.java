@@ -35,6 +35,20 @@ class EdgeSiteTest {
     }
 
     @Test
+    void shouldHaveTheDefaultsOfARealSiteAndReplyWhileItsClockIsFrozen() {
+        try (EdgeSite site = EdgeSite.start(options())) {
+            assertThat(site.nodes(0)).hasSize(3);
+            assertThat(site.machine(0).machine().nodes())
+                    .allMatch(node -> node.managedNode().definition().config().confirmsReplies());
+
+            site.deployment().clock().freeze();
+
+            assertThat(site.machine(0).client().incr("stock")).isEqualTo(1);
+            assertThat(site.machine(1).client().incr("stock")).isEqualTo(2);
+        }
+    }
+
+    @Test
     void shouldRefuseOptionsWithoutPeers() {
         assertThatThrownBy(() -> EdgeSite.start(EdgeRedis.builder(directory)))
                 .isInstanceOf(IllegalArgumentException.class)

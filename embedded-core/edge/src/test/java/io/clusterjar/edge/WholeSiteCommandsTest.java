@@ -28,7 +28,11 @@ class WholeSiteCommandsTest {
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        site = EdgeSite.start(EdgeRedis.builder(directory)
+        start(EdgeRedis.builder(directory));
+    }
+
+    private void start(EdgeRedisBuilder options) {
+        site = EdgeSite.start(options.config("cluster-node-timeout", "60000") // a master that is cut off stays one
                 .modules(RedisModule.SEARCH)
                 .port(6379)
                 .peers("a:6379", "b:6379", "c:6379"));
@@ -112,13 +116,30 @@ class WholeSiteCommandsTest {
     }
 
     @Test
-    void shouldNotConfirmAnIndexThatTheReplicaOfAnotherShardLacks() {
-        // The healthy shards must confirm within the short timeout below, so this loads the classes and connects.
-        assertThat(client.waitingForMajority().execute("FT.CREATE", "stock", "SCHEMA", "item", "TEXT"))
-                .isEqualTo("OK");
+    @Tag("slow")
+    void shouldNotAcknowledgeAnIndexThatTheReplicasOfAnotherShardLack() {
+        cutOffReplicasOfAnotherShard();
+
+        assertThatThrownBy(() -> client.withTimeout(Duration.ofSeconds(1))
+                        .execute("FT.CREATE", "orders", "SCHEMA", "item", "TEXT"))
+                .isInstanceOf(UnconfirmedWriteException.class);
+    }
+
+    private void cutOffReplicasOfAnotherShard() {
         site.deployment()
                 .inject(FaultSpec.parse(
                         "partition " + site.deployment().masterOf("a").name() + " rest planes=replication"));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldNotConfirmAnIndexThatTheReplicaOfAnotherShardLacks(@TempDir Path directory) {
+        site.close();
+        start(EdgeRedis.builder(directory).confirmReplies(false));
+        // The healthy shards must confirm within the short timeout below, so this loads the classes and connects.
+        assertThat(client.waitingForMajority().execute("FT.CREATE", "stock", "SCHEMA", "item", "TEXT"))
+                .isEqualTo("OK");
+        cutOffReplicasOfAnotherShard();
         EdgeClient confirming = client.waitingForMajority().withTimeout(Duration.ofSeconds(10));
 
         assertThatThrownBy(() -> confirming.execute("FT.CREATE", "orders", "SCHEMA", "item", "TEXT"))

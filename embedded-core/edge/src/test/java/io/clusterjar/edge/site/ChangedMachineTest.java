@@ -60,6 +60,7 @@ class ChangedMachineTest {
             int master = masterMachine(site, key);
             if (master != 2) { // the restarted copy can win the election that follows its return
                 site.machines.get(master).close();
+                site.machines.set(master, site.start(master)); // a read needs both copies
             }
             assertThat(site.machines.get(2).client().execute("JSON.GET", key)).isEqualTo("7");
             assertThat(site.machines.get(2).client().get("{" + key + "}count")).isEqualTo("3");

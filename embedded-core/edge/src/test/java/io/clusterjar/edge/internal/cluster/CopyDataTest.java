@@ -24,7 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy's position and acknowledgements describe the data on its disk. */
 class CopyDataTest {
-    private final ShardFixture shard = new ShardFixture();
+    /** The tests confirm single writes, and need the reply to a write that cannot be confirmed. */
+    private final ShardFixture shard = new ShardFixture(builder -> SimulatedSite.confirmReplies(builder, false));
+
     private final SimulatedSite site = shard.site;
     private final ClusterNode master = shard.master;
     private final ClusterNode replica = shard.first;

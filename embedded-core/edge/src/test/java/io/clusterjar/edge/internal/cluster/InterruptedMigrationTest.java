@@ -38,7 +38,9 @@ class InterruptedMigrationTest {
         "DUPLICATED, REDIS_7_2, true"
     })
     void shouldServeEveryKeyFromOneMasterAgain(State state, ServerVersion version, boolean powerCut) {
-        try (ResizedSite run = new ResizedSite(1, 4, 3, 1, builder -> builder.version(version))) {
+        boolean confirms = state != State.OPEN_TO_NEW_MACHINE; // a master without replicas would not confirm the key
+        try (ResizedSite run = new ResizedSite(1, 4, 3, 1, builder -> SimulatedSite.confirmReplies(builder, confirms)
+                .version(version))) {
             String key = run.keys.get(0);
             String stayed = "{" + key + "}stayed";
             ClusterNode source = run.site.cluster.masterOf(key);

@@ -153,7 +153,8 @@ class ResizeRecoveryTest {
 
     @Test
     void shouldKeepEveryShardOnEnoughMachinesWhileOneLeaves() {
-        try (ResizedSite run = new ResizedSite(1, 4, 4, 1, builder -> {})) {
+        // It reads every copy at one instant, which a master that confirms its replies would delay.
+        try (ResizedSite run = new ResizedSite(1, 4, 4, 1, builder -> SimulatedSite.confirmReplies(builder, false))) {
             run.request(2, false);
             while (run.site.nodes(2).stream().anyMatch(node -> !node.isMaster() || node.keyCount() > 0)) {
                 for (String key :

@@ -160,6 +160,8 @@ class RestoreSimulationTest extends TransferFixture {
 
         assertThatThrownBy(this::restore).hasMessageContainingAll("cannot confirm writes", "The data is unchanged");
 
+        site.start(1, false);
+        site.awaitPlacement(3);
         assertThat(items()).containsOnly("new");
     }
 

@@ -91,7 +91,7 @@ final class SimulatedSite implements AutoCloseable {
             settings.add(index < listed ? new ClusterSettings(peers.subList(0, listed), listed, replicas, 0) : all);
         }
         EmbeddedClusterBuilder builder = ClusterLauncher.siteBuilder(all).port(7000);
-        options.accept(builder);
+        options.accept(confirmReplies(builder, true));
         cluster = builder.startStepped(seed);
         runtime = VirtualTimeRuntime.of(Handles.deployment(cluster).launcher().runtime());
         random = new Random(seed);
@@ -101,8 +101,26 @@ final class SimulatedSite implements AutoCloseable {
         cluster.nodes().forEach(ClusterNode::stop);
     }
 
+    /** Sets the option of that name, which is true by default. */
+    static EmbeddedClusterBuilder confirmReplies(EmbeddedClusterBuilder builder, boolean enabled) {
+        Handles.settings(builder).addCompletion(resolved -> resolved.config().confirmsReplies(enabled));
+        return builder;
+    }
+
     static SimulatedSite formed(int machines, int replicas) {
-        SimulatedSite site = new SimulatedSite(1, machines, machines, replicas, ServerVersion.REDIS_7_2);
+        return formed(machines, replicas, ServerVersion.REDIS_7_2, true);
+    }
+
+    /** Forms a site whose masters reply without a majority, unless a write asks for one. */
+    static SimulatedSite formedUnconfirmed(int machines, int replicas) {
+        return formed(machines, replicas, ServerVersion.REDIS_7_2, false);
+    }
+
+    static SimulatedSite formed(int machines, int replicas, ServerVersion version, boolean confirmsReplies) {
+        SimulatedSite site = new SimulatedSite(
+                1, machines, machines, replicas, false, builder -> confirmReplies(builder, confirmsReplies)
+                        .version(version)
+                        .config("appendfsync", "always"));
         IntStream.range(0, machines).forEach(machine -> site.start(machine, false));
         site.awaitPlacement(machines);
         return site;

@@ -108,7 +108,7 @@ class SiteScenariosTest {
 
     @Test
     void shouldAcceptPlainWritesBehindABrokenLinkWhenOneMachineHasMostMasters() {
-        try (SimulatedSite site = SimulatedSite.formed(3, 1)) {
+        try (SimulatedSite site = SimulatedSite.formedUnconfirmed(3, 1)) {
             SiteWorkload workload = confirmEveryKey(site);
             site.nodes(1).get(1).execute("CLUSTER", "FAILOVER");
             site.run(500);
@@ -155,7 +155,7 @@ class SiteScenariosTest {
     @Tag("slow")
     @Test
     void shouldNameTheRemedyAndServeAfterItWhenOnlyOneOfThreeMachinesIsLeft() {
-        try (SimulatedSite site = SimulatedSite.formed(3, 2)) {
+        try (SimulatedSite site = SimulatedSite.formedUnconfirmed(3, 2)) {
             SiteWorkload workload = confirmEveryKey(site);
             site.run(1000);
             site.crash(1, CrashMode.POWER_LOSS);
@@ -265,9 +265,8 @@ class SiteScenariosTest {
     @CsvSource({"REDIS_7_2, true", "REDIS_7_2, false", "VALKEY_9_1, true", "VALKEY_9_1, false"})
     void shouldNameTheRemedyWhenAMasterReturnsAsTheReplicaOfAMissingMachine(ServerVersion version, boolean returns)
             throws InterruptedException {
-        try (SimulatedSite site = new SimulatedSite(1, 3, 3, 1, version)) {
-            IntStream.range(0, 3).forEach(machine -> site.start(machine, false));
-            site.awaitPlacement(3);
+        // Unless the machine returns, a shard has no second copy to confirm a write with.
+        try (SimulatedSite site = SimulatedSite.formed(3, 1, version, returns)) {
             SiteWorkload workload = confirmEveryKey(site);
             ClusterNode replica = site.nodes(0).stream()
                     .filter(node -> !node.isMaster())
