@@ -314,6 +314,11 @@ public final class ServerConfig {
         return confirmsReplies;
     }
 
+    /** Returns true for an edge machine that confirms its replies and has no peer to take over. */
+    public boolean confirmsAlone() {
+        return confirmsReplies && siteCopies() == 0;
+    }
+
     /** Lets an edge node queue events with its writes. Null means that its machine would not deliver them. */
     public void outboxLimits(@Nullable QueueLimits limits) {
         outboxLimits = limits;

@@ -118,7 +118,7 @@ final class Eviction {
     private boolean isSafeToEvict() {
         return !(role.isReplica() && settings.replicaIgnoresMaxMemory)
                 && !role.replicator().isLoading()
-                && !execution.pauses().isActive();
+                && !execution.pauses().stopsDeletions();
     }
 
     /**

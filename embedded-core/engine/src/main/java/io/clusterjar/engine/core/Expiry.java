@@ -100,7 +100,7 @@ public final class Expiry {
         if (role.isReplica() && !(forWriting && !env.settings().replicaReadOnly)) {
             return true;
         }
-        if (!execution.pauses().isActive()) {
+        if (!execution.pauses().stopsDeletions()) {
             remove(db, entry);
         }
         return true;
@@ -108,7 +108,7 @@ public final class Expiry {
 
     /** Returns true if a command may delete the expired hash fields that it finds. */
     boolean mayExpireFields() {
-        return !role.isReplica() && !execution.pauses().isActive() && !env.settings().importMode;
+        return !role.isReplica() && !execution.pauses().stopsDeletions() && !env.settings().importMode;
     }
 
     /** Returns true if the entry has expired and this node is a master. Has no side effects. */
@@ -175,7 +175,7 @@ public final class Expiry {
         return !active
                 || env.settings().importMode
                 || role.replicator().isLoading()
-                || execution.pauses().isActive();
+                || execution.pauses().stopsDeletions();
     }
 
     private boolean expiresOwnKeysOnly() {

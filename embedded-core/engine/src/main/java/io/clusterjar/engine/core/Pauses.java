@@ -48,6 +48,7 @@ public final class Pauses {
     private final CommandChecks checks;
     private final Listener listener;
     private boolean idle = true;
+    private boolean deletionsSuspended;
     private long clientPauses;
     private Timers.@Nullable Timer timer;
 
@@ -135,6 +136,16 @@ public final class Pauses {
             }
         }
         return false;
+    }
+
+    /** Stops or continues expiry and eviction, without pausing any client. */
+    public void suspendDeletions(boolean suspended) {
+        deletionsSuspended = suspended;
+    }
+
+    /** Returns true while keys are not evicted, and expired ones are only hidden. */
+    boolean stopsDeletions() {
+        return deletionsSuspended || isActive();
     }
 
     public boolean isActive(Purpose purpose) {

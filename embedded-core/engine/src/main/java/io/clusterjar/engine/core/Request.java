@@ -75,6 +75,11 @@ public final class Request {
         return args;
     }
 
+    /** Returns the length of the request, including the commands that its transaction has queued. */
+    public long lengthBytes() {
+        return args.encodedBytes() + session().transaction.queuedBytes();
+    }
+
     int flags() {
         return flags;
     }

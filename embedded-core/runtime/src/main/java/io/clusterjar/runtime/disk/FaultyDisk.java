@@ -314,6 +314,12 @@ public final class FaultyDisk implements Disk {
         }
 
         @Override
+        public void preallocate(long endBytes, byte[] pattern) {
+            checkSpace(name);
+            file.preallocate(endBytes, pattern);
+        }
+
+        @Override
         public void sync() {
             beforeSync(name);
             file.sync();

@@ -10,14 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** Appends to a real file. */
 final class FileAppender implements Disk.Appender {
     private final String name;
+    private final Path path;
+    private final FilePlatform platform;
     private final RandomAccessFile file;
 
     /** A second descriptor, on systems where syncing {@link #file} does not flush the drive. */
     private final @Nullable AsynchronousFileChannel driveSync;
 
+    /** A second descriptor for {@code fdatasync}, once the file has padding. Any thread can sync. */
+    private volatile @Nullable AsynchronousFileChannel dataSync;
+
     /** Opens {@code path} for writing at its start, creating it if necessary. */
     FileAppender(String name, Path path, FilePlatform platform) throws IOException {
         this.name = name;
+        this.path = path;
+        this.platform = platform;
         file = new RandomAccessFile(path.toFile(), "rw");
         try {
             driveSync = platform.syncFlushesDrive() ? null : platform.openForSync(path);
@@ -39,9 +46,44 @@ final class FileAppender implements Disk.Appender {
     }
 
     @Override
-    public void sync() {
+    public void preallocate(long endBytes, byte[] pattern) {
         try {
-            if (driveSync == null) {
+            if (dataSync == null && driveSync == null && platform.hasDataSync()) {
+                dataSync = platform.openForSync(path);
+            }
+            long position = file.getFilePointer();
+            try {
+                pad(file.length(), endBytes, pattern);
+            } finally {
+                file.seek(position);
+            }
+        } catch (IOException e) {
+            throw FileDisk.failed("extending", name, e);
+        }
+    }
+
+    private void pad(long startBytes, long endBytes, byte[] pattern) throws IOException {
+        file.seek(startBytes);
+        try {
+            for (long at = startBytes; at < endBytes; ) {
+                int offset = (int) (at % pattern.length);
+                int length = (int) Math.min(pattern.length - offset, endBytes - at);
+                file.write(pattern, offset, length);
+                at += length;
+            }
+        } catch (IOException e) {
+            file.setLength(startBytes); // the attempt must not keep the rest of the disk
+            throw e;
+        }
+    }
+
+    @Override
+    public void sync() {
+        AsynchronousFileChannel dataOnly = dataSync;
+        try {
+            if (dataOnly != null) {
+                dataOnly.force(false); // an fsync would also commit the time of the last change
+            } else if (driveSync == null) {
                 file.getFD().sync();
             } else {
                 driveSync.force(true);
@@ -54,7 +96,7 @@ final class FileAppender implements Disk.Appender {
     @Override
     public long lengthBytes() {
         try {
-            return file.length();
+            return file.getFilePointer();
         } catch (IOException e) {
             throw FileDisk.failed("measuring", name, e);
         }
@@ -77,8 +119,9 @@ final class FileAppender implements Disk.Appender {
         try {
             FileDisk.close(file, name);
         } finally {
-            if (driveSync != null) {
-                FileDisk.close(driveSync, name);
+            AsynchronousFileChannel second = driveSync != null ? driveSync : dataSync;
+            if (second != null) {
+                FileDisk.close(second, name);
             }
         }
     }

@@ -49,6 +49,11 @@ interface FilePlatform {
         return !System.getProperty("os.name", "").startsWith("Mac");
     }
 
+    /** Returns true if a channel of {@link #openForSync} can make the data of a file durable without its times. */
+    default boolean hasDataSync() {
+        return System.getProperty("os.name", "").startsWith("Linux");
+    }
+
     /**
      * Opens a file or directory for {@link AsynchronousFileChannel#force}. That call is synchronous and starts no
      * thread. Unlike {@link FileChannel#force}, it does not close the channel when the calling thread is interrupted.

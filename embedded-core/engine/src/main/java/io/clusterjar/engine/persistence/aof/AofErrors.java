@@ -2,19 +2,23 @@ package io.clusterjar.engine.persistence.aof;
 
 import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.core.Pauses;
 import org.jspecify.annotations.Nullable;
 
-/** The current AOF write and fsync errors, as operating system messages. Writes are rejected while either is set. */
+/** The current errors of the AOF, as operating system messages. Writes are rejected while one is set. */
 final class AofErrors {
     private static final long WARN_INTERVAL_MS = 30_000;
 
     private final NodeEnvironment env;
     private final NodeConditions conditions;
+    private final Pauses pauses;
     private long warnedMs = Long.MIN_VALUE / 2;
     private @Nullable String writeError;
     private @Nullable String fsyncError;
+    private @Nullable String reserveError;
 
-    AofErrors(NodeEnvironment env, NodeConditions conditions) {
+    AofErrors(NodeEnvironment env, NodeConditions conditions, Pauses pauses) {
+        this.pauses = pauses;
         this.env = env;
         this.conditions = conditions;
     }
@@ -25,19 +29,34 @@ final class AofErrors {
             env.log().warning("AOF write error looks solved. The AOF can be written again.");
         }
         writeError = message;
-        conditions.refresh();
+        onChanged();
     }
 
     /** Sets the fsync error, or clears it if null. */
     void setFsyncError(@Nullable String message) {
         fsyncError = message;
+        onChanged();
+    }
+
+    /** Sets the reason why the {@link AofReserve} cannot grow, or clears it if null. */
+    void setReserveError(@Nullable String message) {
+        if (message == null && reserveError != null) {
+            env.log().warning("The AOF has space again.");
+        }
+        reserveError = message;
+        onChanged();
+    }
+
+    /** A machine on its own keeps serving reads, which would wait for the fsync of a deletion. */
+    private void onChanged() {
+        pauses.suspendDeletions(current() != null && env.config().confirmsAlone());
         conditions.refresh();
     }
 
     /** Returns the current error, or null. */
     @Nullable
     String current() {
-        return writeError != null ? writeError : fsyncError;
+        return writeError != null ? writeError : fsyncError != null ? fsyncError : reserveError;
     }
 
     boolean hasWriteError() {
@@ -48,10 +67,15 @@ final class AofErrors {
         return fsyncError != null;
     }
 
+    boolean hasReserveError() {
+        return reserveError != null;
+    }
+
     void clear() {
         writeError = null;
         fsyncError = null;
-        conditions.refresh();
+        reserveError = null;
+        onChanged();
     }
 
     /** Logs a warning, at most once every 30 seconds. */

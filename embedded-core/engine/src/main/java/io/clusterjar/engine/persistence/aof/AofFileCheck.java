@@ -28,6 +28,7 @@ final class AofFileCheck implements AutoCloseable {
     private long validBytes;
     private boolean synced;
     private boolean foreign;
+    private boolean padded;
     private AofStamp stamp;
 
     /**
@@ -80,6 +81,7 @@ final class AofFileCheck implements AutoCloseable {
     private boolean checkBatch() {
         AofBatch header = fill(AofBatch.HEADER_BYTES) ? AofBatch.parse(buffer, at) : null;
         if (header == null) {
+            skipPadding();
             String start = Bytes.text(buffer, at, Math.min(end - at, AofBatch.HEADER_BYTES));
             foreign = FOREIGN_STARTS.stream().anyMatch(start::startsWith);
             return false;
@@ -105,6 +107,18 @@ final class AofFileCheck implements AutoCloseable {
                 : new AofStamp(stamp.term(), Math.max(stamp.offset(), header.offset()));
         validBytes = base + at;
         return true;
+    }
+
+    private void skipPadding() {
+        long start = base + at;
+        for (; fill(2) && buffer[at] == AofReserve.paddingAt(base + at); at++) {
+            if (buffer[at] == '#' && buffer[at + 1] != AofReserve.paddingAt(base + at + 1)) {
+                break; // another annotation, such as a header
+            }
+        }
+        boolean isAtLastByte = !fill(2) && end - at == 1 && base + at > start;
+        padded = isAtLastByte && buffer[at] == '\n' && AofReserve.paddingAt(base + at) == '\n';
+        fill(AofBatch.HEADER_BYTES);
     }
 
     private boolean findsProofOfFsync() {
@@ -155,6 +169,11 @@ final class AofFileCheck implements AutoCloseable {
     CorruptAofException damage(String path) {
         return new CorruptAofException("The append only file " + path + " is damaged at byte " + validBytes
                 + ": data that had been fsynced is missing or has a wrong checksum");
+    }
+
+    /** Returns true if only the padding of an {@link AofReserve} follows the valid part. */
+    boolean isPadded() {
+        return padded;
     }
 
     /** Returns true if another server has appended commands without checksums to the valid part. */

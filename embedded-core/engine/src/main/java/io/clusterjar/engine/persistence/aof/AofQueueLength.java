@@ -59,7 +59,7 @@ public final class AofQueueLength implements RdbVisitor {
         }
         try (AofFileCheck check = new AofFileCheck(files.open(part), 0, AofStamp.NONE)) {
             check.check(Long.MAX_VALUE);
-            boolean isTorn = check.validBytes() < check.lengthBytes() && !check.hasForeignTail();
+            boolean isTorn = check.validBytes() < check.lengthBytes() && !check.hasForeignTail() && !check.isPadded();
             if (check.isDamaged() || (isTorn && !part.equals(files.manifest().newestIncrement()))) {
                 throw check.damage(files.path(part));
             }

@@ -61,7 +61,7 @@ final class AofVerifier implements AutoCloseable {
         if (!check.check(bytes)) {
             return false;
         }
-        boolean complete = check.validBytes() == check.lengthBytes();
+        boolean complete = check.validBytes() == check.lengthBytes() || check.isPadded();
         close();
         if (check.hasForeignTail() && !check.isDamaged()) {
             files.dropChecksums(part);
@@ -71,7 +71,11 @@ final class AofVerifier implements AutoCloseable {
             throw check.damage(files.path(part));
         }
         stamp = check.stamp();
-        cut(part, check.validBytes());
+        if (check.isPadded()) {
+            truncate(part, check.validBytes());
+        } else {
+            cut(part, check.validBytes());
+        }
         return true;
     }
 
@@ -109,12 +113,16 @@ final class AofVerifier implements AutoCloseable {
             throw CorruptAofException.refusal(tail + ". Set aof-load-truncated to yes to cut them off");
         }
         String kept = keep(part, validBytes);
+        truncate(part, validBytes);
+        env.log().warning(tail + ", as after a power loss, and were cut off. " + kept);
+    }
+
+    private void truncate(AofManifest.Part part, long validBytes) {
+        cutBytes += files.lengthBytes(part) - validBytes;
         try (Disk.Appender file = files.disk().append(files.fileOf(part))) {
             file.truncate(validBytes);
             file.sync();
         }
-        cutBytes += tailBytes;
-        env.log().warning(tail + ", as after a power loss, and were cut off. " + kept);
     }
 
     /** Copies the tail and describes the result. A full disk must not prevent the start. */

@@ -6,10 +6,10 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CallListeners;
 import io.clusterjar.engine.core.Clients;
 import io.clusterjar.engine.core.FsyncListener;
-import io.clusterjar.engine.core.NodeConditions;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.core.NodeRole;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.EarlierDiskException;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * {@code everysec}, it runs in the background once a second.
  *
  * <p>After a write error the data stays buffered and is retried. With {@code always} the node exits instead, because it
- * cannot guarantee durability.
+ * cannot guarantee durability. A machine that confirms alone survives a write error, because its replies wait for the
+ * retry. It exits after a failed fsync, because a second one can succeed without the data.
  */
 final class AofWriter implements ConfigListener {
     private static final long SYNC_INTERVAL_MS = 1000;
@@ -50,6 +51,9 @@ final class AofWriter implements ConfigListener {
     private final AofErrors errors;
     private final AofBuffer encoder;
     private final RespWriter buffer;
+    /** Null unless the node confirms its replies. */
+    private final @Nullable AofReserve reserve;
+
     private Disk.@Nullable Appender file;
     private long writtenBytes;
     private long fsyncedBytes;
@@ -101,7 +105,7 @@ final class AofWriter implements ConfigListener {
     AofWriter(
             NodeEnvironment env,
             NodeRole role,
-            NodeConditions conditions,
+            AofErrors errors,
             CallListeners callListeners,
             Clients clients,
             Disk disk,
@@ -112,7 +116,8 @@ final class AofWriter implements ConfigListener {
         this.callListeners = callListeners;
         this.clients = clients;
         this.config = env.config();
-        errors = new AofErrors(env, conditions);
+        this.errors = errors;
+        reserve = config.confirmsReplies() ? new AofReserve(env, errors) : null;
         encoder = new AofBuffer(env.clock(), config);
         buffer = encoder.buffer();
         this.inMemory = disk.isInMemory() && config.simulatedDisk() == null;
@@ -203,6 +208,7 @@ final class AofWriter implements ConfigListener {
         bytesInBase = buffer.length();
         long bytesBefore = writtenBytes;
         file = next;
+        clearReserve();
         openedAtOffset = role.replicationOffset();
         writtenBytes = lengthBytes;
         fsyncedBytes = 0; // a killed process may have left bytes that are only in the page cache
@@ -276,6 +282,9 @@ final class AofWriter implements ConfigListener {
             writtenBytes += buffer.length();
             buffer.truncate(0);
             bytesInBase = 0;
+            if (reserve != null) {
+                truncate(open);
+            }
             open.sync();
             fsyncedBytes = config.protectsData() ? writtenBytes : fsyncedBytes;
         } catch (UncheckedIOException e) {
@@ -316,6 +325,30 @@ final class AofWriter implements ConfigListener {
     void closeRetired() {
         retired.forEach(Disk.Appender::close);
         retired.clear();
+    }
+
+    // ---- space
+
+    boolean hasReserve() {
+        return reserve != null;
+    }
+
+    /** Makes space for the buffer and a further command, or sets the error that rejects writes. */
+    void reserve(long commandBytes) {
+        if (reserve != null && file != null) {
+            reserve.cover(file, writtenBytes + buffer.length() + commandBytes);
+        }
+    }
+
+    private void truncate(Disk.Appender open) {
+        clearReserve();
+        open.truncate(writtenBytes);
+    }
+
+    private void clearReserve() {
+        if (reserve != null) {
+            reserve.clear();
+        }
     }
 
     // ---- writing
@@ -372,7 +405,8 @@ final class AofWriter implements ConfigListener {
             appendStamp(); // loading reads no earlier batch
         }
         write();
-        if (config.siteCopies() > 0 && !finish()) { // a power cut must not leave a checkpoint without its stamp
+        // A power cut must not leave a checkpoint without its stamp, or with a position in the padding.
+        if ((config.siteCopies() > 0 || reserve != null) && !finish()) {
             return NO_POSITION;
         }
         stampedBytes = writtenBytes;
@@ -387,6 +421,9 @@ final class AofWriter implements ConfigListener {
         }
         if (buffer.length() > 0 && !shouldPostponeWrite()) {
             write();
+        }
+        if (writtenBytes > fsyncedBytes || errors.hasReserveError()) {
+            reserve(0);
         }
         sync();
     }
@@ -462,13 +499,16 @@ final class AofWriter implements ConfigListener {
 
     private void write() {
         Disk.Appender to = file;
-        int length = buffer.length();
         postponedMs = NEVER;
         approvedBytes = Memory.SMALL_BYTES;
-        if (to == null || length == 0 || bytesInBase > 0) {
+        if (to == null || buffer.length() == 0 || bytesInBase > 0) {
             return;
         }
+        if (reserve != null && AofReserve.paddingAt(writtenBytes + buffer.length()) != '#') {
+            encoder.appendAnnotation("#\r\n"); // the padding that remains must begin like an annotation
+        }
         endBatch();
+        int length = buffer.length();
         long startNs = env.clock().monotonicNs();
         try {
             to.write(buffer.buffer(), 0, length);
@@ -486,7 +526,7 @@ final class AofWriter implements ConfigListener {
 
     private void onWriteError(Disk.Appender to, UncheckedIOException failure) {
         errors.warn("Error writing to the AOF file: " + Disk.reason(failure));
-        if (always) {
+        if (always && !config.confirmsAlone()) {
             env.log().warning("Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
             throw failure;
         }
@@ -498,7 +538,7 @@ final class AofWriter implements ConfigListener {
     /** Truncates a partial write. If that fails, the partial bytes count as written. */
     private void undoPartialWrite(Disk.Appender to) {
         try {
-            to.truncate(writtenBytes);
+            truncate(to);
         } catch (UncheckedIOException e) {
             int part = (int) Math.max(0, Math.min(buffer.length(), to.lengthBytes() - writtenBytes));
             writtenBytes += part;
@@ -622,6 +662,9 @@ final class AofWriter implements ConfigListener {
     }
 
     private void onFsyncError(Throwable failure) {
+        if (config.confirmsAlone()) {
+            throw EarlierDiskException.exit("Cannot fsync the AOF file: " + Disk.reason(failure));
+        }
         errors.warn("Fail to fsync the AOF file: " + Disk.reason(failure));
         errors.setFsyncError(Disk.reason(failure));
         wakeAfter(SYNC_INTERVAL_MS);

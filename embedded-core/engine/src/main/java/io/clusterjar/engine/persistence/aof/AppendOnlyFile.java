@@ -128,10 +128,18 @@ public final class AppendOnlyFile
         this.disk = disk;
         this.onFsynced = onFsynced;
         files = new AofFiles(disk, config);
-        writer = new AofWriter(env, role, conditions, callListeners, clients, disk, this, onFsynced);
+        writer = new AofWriter(
+                env,
+                role,
+                new AofErrors(env, conditions, execution.pauses()),
+                callListeners,
+                clients,
+                disk,
+                this,
+                onFsynced);
         dataset.propagation().add(this);
         commands.addOnFirstUse(this, "server");
-        conditions.setCheck(CommandCheck.Stage.AOF, new AofCheck(this));
+        conditions.setCheck(CommandCheck.Stage.AOF, new AofCheck(this, writer, config));
         snapshotWriter.onIdle(this);
         config.onChange(ConfigKey.APPENDONLY, this);
     }

@@ -109,7 +109,7 @@ public final class RdbPersistence implements Persistence, ConfigListener, Snapsh
         this.config = env.config();
         this.disk = disk;
         recordSaveTime();
-        conditions.setCheck(CommandCheck.Stage.DISK, new SaveCheck(this));
+        conditions.setCheck(CommandCheck.Stage.DISK, new SaveCheck(this, env.config()));
         snapshotWriter.onIdle(this);
         config.onChange(ConfigKey.SAVE, this);
         config.onChange(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR, this);

@@ -2,6 +2,7 @@ package io.clusterjar.engine.persistence.snapshot;
 
 import io.clusterjar.engine.command.CommandFlag;
 import io.clusterjar.engine.command.CommandTrait;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.Rejection;
 import io.clusterjar.engine.core.Request;
@@ -9,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code stop-writes-on-bgsave-error}: rejects writes after a failed save. {@code PING} is rejected too, so
- * that monitoring notices.
+ * that monitoring notices, except on a machine that confirms alone: its clients must still be able to read.
  */
-record SaveCheck(RdbPersistence persistence) implements CommandCheck {
+record SaveCheck(RdbPersistence persistence, ServerConfig config) implements CommandCheck {
     private static final Rejection MISCONF = Rejection.of(
             "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. "
                     + "Commands that may modify the data set are disabled, because this instance is configured to "
@@ -25,7 +26,7 @@ record SaveCheck(RdbPersistence persistence) implements CommandCheck {
 
     @Override
     public @Nullable Rejection check(Request request) {
-        boolean ping = request.command().trait() == CommandTrait.PING;
+        boolean ping = request.command().trait() == CommandTrait.PING && !config.confirmsAlone();
         return ping || request.hasAny(CommandFlag.WRITE) ? MISCONF : null;
     }
 }

@@ -175,6 +175,15 @@ public interface Disk extends AutoCloseable {
         /** Appends bytes. The caller may reuse the array. */
         void write(byte[] bytes, int offset, int length);
 
+        /**
+         * Extends the file to {@code endBytes} with padding, which later writes overwrite. {@link #lengthBytes} does
+         * not count it, and {@link #truncate} removes it. After a failure, the file is unchanged. A disk in memory
+         * does nothing.
+         *
+         * @param pattern the padding, as if it were repeated from the start of the file
+         */
+        default void preallocate(long endBytes, byte[] pattern) {}
+
         /** Makes the written bytes durable (fsync). */
         void sync();
 

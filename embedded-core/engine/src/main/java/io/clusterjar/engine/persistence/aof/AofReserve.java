@@ -1,0 +1,76 @@
+package io.clusterjar.engine.persistence.aof;
+
+import io.clusterjar.engine.core.NodeEnvironment;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.time.Timers;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The padding after the last batch of the open AOF file, on a node that confirms its replies. Later batches overwrite
+ * it. Most fsyncs thus change no metadata, and a full disk is noticed before a write runs. Confined to the node's
+ * thread.
+ *
+ * <p>The padding consists of annotations, so Redis skips it. Its lines end at multiples of {@link #LINE_BYTES}, and no
+ * batch ends directly before their CR or LF:
+ *
+ * <pre>
+ * | batch | batch | ####### CR LF | ################ CR LF | ################ CR LF |
+ * </pre>
+ */
+final class AofReserve {
+    /** The space for what the node writes by itself, and for commands that are longer in the AOF than in a request. */
+    private static final int HEADROOM_BYTES = 64 * 1024;
+
+    private static final long CHUNK_BYTES = 256 * 1024;
+    private static final long RETRY_MS = 1000;
+
+    /** Redis reads annotations of up to 1,023 bytes. */
+    private static final int LINE_BYTES = 512;
+
+    private final byte[] lines = new byte[HEADROOM_BYTES];
+    private final Timers timers;
+    private final AofErrors errors;
+    private long endBytes;
+    private Timers.@Nullable Timer retry;
+
+    AofReserve(NodeEnvironment env, AofErrors errors) {
+        timers = env.timers();
+        this.errors = errors;
+        for (int i = 0; i < lines.length; i++) {
+            lines[i] = paddingAt(i);
+        }
+    }
+
+    static byte paddingAt(long offset) {
+        return switch ((int) (offset % LINE_BYTES)) {
+            case LINE_BYTES - 2 -> '\r';
+            case LINE_BYTES - 1 -> '\n';
+            default -> '#';
+        };
+    }
+
+    /** Pads the file so that it can grow to a length and keep its headroom, or sets the error that rejects writes. */
+    void cover(Disk.Appender file, long lengthBytes) {
+        boolean failed = errors.hasReserveError();
+        if (failed ? retry != null : lengthBytes + HEADROOM_BYTES <= endBytes) {
+            return;
+        }
+        // A retry asks for more, so that health does not change with each write.
+        long end = (lengthBytes + HEADROOM_BYTES + (failed ? 2 : 1) * CHUNK_BYTES) / LINE_BYTES * LINE_BYTES;
+        try {
+            file.preallocate(end, lines);
+            endBytes = end;
+            errors.setReserveError(null);
+        } catch (UncheckedIOException e) {
+            errors.warn("Cannot extend the AOF file: " + Disk.reason(e));
+            errors.setReserveError(Disk.reason(e));
+            retry = timers.after(RETRY_MS, () -> retry = null); // the end of that iteration retries
+        }
+    }
+
+    /** Forgets the padding of a file that has been truncated or replaced. */
+    void clear() {
+        endBytes = 0;
+    }
+}
