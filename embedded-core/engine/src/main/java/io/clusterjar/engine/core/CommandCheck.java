@@ -43,7 +43,7 @@ public interface CommandCheck {
         /** Keyspace access by a replica or monitor. */
         REPLICA_LINK,
         PAUSE,
-        /** Writes of an edge node that confirms its replies, while too many earlier ones are unconfirmed. */
+        /** Writes of an edge node that confirms its replies, while it cannot confirm the earlier ones. */
         CONFIRMATION
     }
 

@@ -169,6 +169,9 @@ public final class Connection implements StreamHandler {
             if (!closed) {
                 clients.checkQueryBuffer(this);
             }
+            if (!closed && hold != null && hold.throttled) {
+                hold.limitInput();
+            }
         } catch (RespProtocolException e) {
             clients.onProtocolError(this, e);
         } catch (OutOfMemoryError e) {
@@ -271,6 +274,10 @@ public final class Connection implements StreamHandler {
     public boolean deferClose(Stream source) {
         inputEnded = requestHandler == null && clients.owesReplies(this);
         removeIfDone();
+        return inputEnded;
+    }
+
+    boolean hasInputEnded() {
         return inputEnded;
     }
 

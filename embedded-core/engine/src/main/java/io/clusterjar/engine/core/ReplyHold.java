@@ -14,6 +14,8 @@ import io.clusterjar.engine.util.Fifo;
 final class ReplyHold {
     private static final long NONE = Long.MAX_VALUE;
 
+    private static final int MAX_WAITING_INPUT_BYTES = 64 * 1024;
+
     private record Part(long round, long endBytes, long sinceTick) {}
 
     private final Connection client;
@@ -26,26 +28,37 @@ final class ReplyHold {
     /** True if the client's requests wait, because its buffer is full. */
     boolean deferred;
 
-    /** True if the client's next write waits, because too many earlier writes are unconfirmed. */
+    /** True if the client's next write is among the {@link WaitingWrites}. */
     boolean throttled;
 
     /** The place of that write among those that wait. */
     long turn;
 
-    ReplyHold(Connection client) {
+    private ReplyHold(Connection client) {
         this.client = client;
+    }
+
+    static ReplyHold of(Connection client) {
+        if (client.hold == null) {
+            client.hold = new ReplyHold(client);
+        }
+        return client.hold;
     }
 
     boolean isHolding() {
         return failed || sinceTick() != NONE;
     }
 
-    /** Stops or continues reading, so that further requests of a waiting writer stay in its socket. */
     void setThrottled(boolean waits) {
         throttled = waits;
+        limitInput();
+    }
+
+    /** Leaves a long pipeline behind a waiting write in the socket. Other clients are read, to notice their close. */
+    void limitInput() {
         Stream stream = client.stream();
         if (stream != null) {
-            stream.setReadEnabled(!waits);
+            stream.setReadEnabled(!throttled || client.queryBufferBytes() < MAX_WAITING_INPUT_BYTES);
         }
     }
 

@@ -61,7 +61,7 @@ public final class MachineGuard implements ReplicationGuard {
                     replication.isReplica() ? new EventBacklog(formerEvents.count(), List.of()) : events.backlog();
             return call.reply().status(backlog.toString());
         } else if (!request.startsWith(CONFIRM)) {
-            return null;
+            return Confirmations.outcome(call);
         }
         try {
             return confirmations.confirm(call, Long.parseLong(request.substring(CONFIRM.length())));

@@ -213,6 +213,9 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             update(false);
             advance();
             slots.setMajority(election.hasMajority());
+            if (master.isActive() && !master.isFollowed()) {
+                confirmations.onMajorityLost();
+            }
         }
     }
 
@@ -339,6 +342,10 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
 
     @Override
     public @Nullable CallOutcome run(EngineCall call) {
+        CallOutcome outcome = Confirmations.outcome(call);
+        if (outcome != null) {
+            return outcome;
+        }
         boolean movesSlots = call.args().count() >= 3 && call.args().is(1, SlotRequest.OPTION);
         if (!movesSlots && (call.args().count() != 3 || !call.args().is(1, SiteRequest.OPTION))) {
             return null;
@@ -400,6 +407,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             case DELIVERED -> {
                 return call.reply().bulks(events.deliveredCopies().take());
             }
+            case OUTCOME -> throw CommandError.syntax(); // it has no arguments
             case RELEASE -> {
                 hold.end();
                 released = copy.term() == null;

@@ -231,20 +231,49 @@ class ConfirmedRepliesTest {
     @Test
     void shouldCloseAndLogWaitingWritersWithoutAMajorityAndRecover() {
         start(true, 3);
-        replicas.forEach(replica -> site.crash(site.machineOf(replica), CrashMode.PROCESS));
+        replicas.forEach(replica -> site.crash(site.machineOf(replica), CrashMode.POWER_LOSS));
         Client loader = new Client().send(bulkLoad(100));
         site.run(1000);
 
-        assertThat(new Client().send("SET k " + "x".repeat(5000)).after(10_500)).containsExactly(CLOSED);
+        assertThat(new Client().send("SET k " + "x".repeat(5000)).after(10_500)).containsExactly("CLUSTERDOWN");
         assertThat(loader.after(1)).containsExactly(CLOSED);
         assertThat(CapturedLog.lines())
                 .filteredOn(line -> line.contains("not confirmed"))
-                .hasSize(2);
+                .hasSize(1);
 
         replicas.forEach(replica -> site.start(site.machineOf(replica), false));
         site.run(30_000);
         master = site.cluster.masterOf("k");
         assertThat(new Client().send("INCR k").after(1000)).containsExactly("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INCR k", "EVAL redis.call('INCR','k') 1 k", "MULTI;INCR k;EXEC", "BLPOP {k}list 1"})
+    void shouldDropTheRetriesOfAClientThatLeavesWhileNoMajorityAnswers(String write) {
+        start(true, 3);
+        assertThat(new Client().send("RPUSH {k}list a b").after(100)).containsExactly("2");
+        Client patient;
+        try (Fault unused = cutOff()) {
+            new Client().send("INCR k").leaveAfter(300);
+            for (int retry = 0; retry < 4; retry++) {
+                new Client().send(write).leaveAfter(300);
+            }
+            patient = new Client().send("INCRBY k 10;LLEN {k}list");
+            assertThat(patient.after(300)).isEmpty();
+        }
+        assertThat(patient.after(3000)).containsExactly("12", "2");
+    }
+
+    @Test
+    void shouldRejectWritesWithoutExecutingThemWhenNoReplicaFollows() {
+        start(true, 3);
+        try (Fault first = replicas.get(0).disk().slow(Duration.ofHours(1));
+                Fault second = replicas.get(1).disk().slow(Duration.ofHours(1))) {
+            new Client().send("INCR k").leaveAfter(300);
+
+            assertThat(new Client().send("INCR k;INCR k").after(10_500)).containsExactly("NOREPLICAS", "NOREPLICAS");
+            assertThat(master.execute("GET", "k")).isEqualTo("2");
+        }
     }
 
     @Test
@@ -322,6 +351,11 @@ class ConfirmedRepliesTest {
             onNode(() -> List.of(requests.split(";", -1))
                     .forEach(line -> stream.send(RequestArgs.utf8(line.split(" ", -1)))));
             return this;
+        }
+
+        void leaveAfter(long durationMs) {
+            site.run(durationMs);
+            onNode(stream::disconnect);
         }
 
         Client confirm() {

@@ -2,12 +2,15 @@ package io.clusterjar.engine.site.confirmation;
 
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
+import io.clusterjar.engine.command.CommandFlag;
+import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.CommandCheck;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.HeldReplies;
 import io.clusterjar.engine.core.PropagationSink;
+import io.clusterjar.engine.core.WaitingWrites;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.protocol.Args;
@@ -35,9 +38,14 @@ public final class Confirmations implements Replication.AckRequester {
     private final AppendOnlyFile aof;
     private final Quorum quorum;
     private final Rounds rounds;
+    private final GroupCommit group;
     private final Waiters waiters;
     /** Null unless this node confirms its replies. */
     private final @Nullable HeldReplies replies;
+
+    private final WaitingWrites writes;
+    /** Null unless this node confirms its replies alone. */
+    private final @Nullable KeyOffsets keys;
     /** The number of commands that each connection had completed when the last term ended. */
     private final Map<Long, Long> commandsAtTermEnd = new HashMap<>();
 
@@ -57,18 +65,35 @@ public final class Confirmations implements Replication.AckRequester {
         this.replication = replication;
         this.aof = aof;
         this.quorum = quorum;
-        rounds = new Rounds(quorum);
+        rounds = new Rounds(quorum, engine.env()::monotonicMs);
+        group = new GroupCommit(engine.env());
         waiters = new Waiters(engine.blockedClients());
-        replies = engine.env().config().confirmsReplies()
-                ? new HeldReplies(
-                        engine, () -> !replication.isReplica() && hasShard.getAsBoolean(), rounds::unconfirmedBytes)
-                : null;
+        Progress progress = new Progress(hasShard);
+        replies = engine.env().config().confirmsReplies() ? new HeldReplies(engine, progress) : null;
+        writes = new WaitingWrites(engine, progress);
+        keys = engine.env().config().confirmsAlone() ? new KeyOffsets() : null;
         if (replies != null) {
             engine.callListeners().add(replies);
-            engine.conditions().setCheck(CommandCheck.Stage.CONFIRMATION, replies);
+            engine.conditions().setCheck(CommandCheck.Stage.CONFIRMATION, writes);
             engine.dataset().propagation().add(new WriteTracker());
         }
         replication.setAckRequester(this);
+    }
+
+    /** Implements {@link SiteRequest#OUTCOME}, in any state of the node. Returns null for another request. */
+    public static @Nullable CallOutcome outcome(EngineCall call) {
+        Args args = call.args();
+        if (args.count() != 3 || !args.is(2, "outcome") || !args.is(1, SiteRequest.OPTION)) {
+            return null;
+        }
+        requireExecuted(call.connection());
+        return call.reply().ok();
+    }
+
+    private static void requireExecuted(Connection client) {
+        if (client.wasLastRequestRejected()) {
+            throw new CommandError(SiteRequest.NOT_EXECUTED + " the previous request was rejected");
+        }
     }
 
     public CallOutcome confirm(EngineCall call, long timeoutMs) {
@@ -76,10 +101,8 @@ public final class Confirmations implements Replication.AckRequester {
             throw new CommandError("ERR timeout is out of range");
         }
         Connection client = call.connection();
-        if (client.wasLastRequestRejected()) {
-            throw new CommandError(SiteRequest.NOT_EXECUTED + " the previous request was rejected");
-        } else if (replication.isReplica()
-                || commandsAtTermEnd.getOrDefault(client.id(), -1L) == client.completedCommands()) {
+        requireExecuted(client);
+        if (replication.isReplica() || commandsAtTermEnd.getOrDefault(client.id(), -1L) == client.completedCommands()) {
             throw new CommandError(REPLACED);
         }
         long offset = lastWriteOffset(); // also what the command has read
@@ -91,6 +114,9 @@ public final class Confirmations implements Replication.AckRequester {
     private long lastWriteOffset() {
         if (replies == null || writeOffset == UNKNOWN) {
             writeOffset = replication.offset();
+            if (keys != null) {
+                keys.onAnyKeyWritten(writeOffset);
+            }
         }
         return writeOffset;
     }
@@ -115,11 +141,16 @@ public final class Confirmations implements Replication.AckRequester {
     public void requestAcks(boolean beforePause) {
         if (needsRound()) {
             scheduleTick();
-            if (beforePause || !rounds.isRunning()) {
+            if (beforePause || (!rounds.isRunning() && !awaitsClients())) {
                 startRound();
             }
         }
         lastBeforePause = beforePause ? rounds.next() - 1 : lastBeforePause;
+    }
+
+    /** A write that waits for the round cannot join it, so a bulk load is not delayed. */
+    private boolean awaitsClients() {
+        return replies != null && group.delays(writes.isEmpty() ? replies.count() : Integer.MAX_VALUE);
     }
 
     /** Returns true while replies from before the last pause wait for their round. */
@@ -130,7 +161,7 @@ public final class Confirmations implements Replication.AckRequester {
     /** The replies of these writes are held until the next round, so the writes can share its packet. */
     @Override
     public boolean isCollecting() {
-        return replies != null && replies.needsRound() && rounds.isRunning();
+        return replies != null && replies.needsRound() && (rounds.isRunning() || group.isDelaying());
     }
 
     private void startRound() {
@@ -159,12 +190,16 @@ public final class Confirmations implements Replication.AckRequester {
 
     /** Replies to the clients whose round is now complete. Call it after each acknowledgement and each fsync. */
     public void check() {
+        long waitedMs = rounds.waitedMs();
+        long unconfirmedBytes = rounds.unconfirmedBytes();
         if (!rounds.advance()) {
             return;
         }
         waiters.check();
         if (replies != null) {
+            group.onRoundCompleted(rounds.unconfirmedBytes() < unconfirmedBytes ? replies.count() : 0);
             replies.onRoundCompleted(rounds.completed());
+            writes.retryAll(waitedMs);
         }
         if (needsRound() && wakeUp == null) { // this iteration may have sent its stream already
             wakeUp = engine.env().timers().after(0, () -> wakeUp = null);
@@ -184,7 +219,9 @@ public final class Confirmations implements Replication.AckRequester {
         if (replies != null) {
             replies.onTick();
         }
-        if (waiters.isEmpty() && (replies == null || replies.isEmpty())) {
+        boolean hadWrites = !writes.isEmpty(); // their rejection needs the age of the rounds
+        writes.onTick();
+        if (waiters.isEmpty() && !hadWrites && (replies == null || replies.isEmpty())) {
             requested = false;
             rounds.cancel();
             return;
@@ -200,17 +237,66 @@ public final class Confirmations implements Replication.AckRequester {
      * when an active term ends, and when the node becomes a replica, before its blocked clients are unblocked.
      */
     public void onTermEnded() {
+        long waitedMs = rounds.waitedMs();
         rounds.reset();
         requested = false;
         writeOffset = UNKNOWN;
         waiters.failAll(REPLACED);
         if (replies != null) {
             replies.failAll();
+            writes.retryAll(waitedMs);
         }
         engine.dataset().watchedKeys().invalidateAll();
         commandsAtTermEnd.clear();
         for (Connection connection : engine.connections().all()) {
             commandsAtTermEnd.put(connection.id(), connection.completedCommands());
+        }
+    }
+
+    /** Makes writes wait until a round is complete. */
+    public void onMajorityLost() {
+        rounds.stall();
+    }
+
+    private final class Progress implements HeldReplies.Progress {
+        private final BooleanSupplier hasShard;
+
+        Progress(BooleanSupplier hasShard) {
+            this.hasShard = hasShard;
+        }
+
+        @Override
+        public boolean isMaster() {
+            return !replication.isReplica() && hasShard.getAsBoolean();
+        }
+
+        @Override
+        public boolean readsConfirmedData(Command command, Args args) {
+            if (keys == null || !command.has(CommandFlag.READONLY)) {
+                return false;
+            }
+            long written = lastWriteOffset();
+            return quorum.isConfirmed(written) || quorum.isConfirmed(keys.offsetFor(command, args, written));
+        }
+
+        @Override
+        public long unconfirmedBytes() {
+            return rounds.unconfirmedBytes();
+        }
+
+        @Override
+        public boolean isStalled() {
+            return rounds.isStalled();
+        }
+
+        @Override
+        public long waitedMs() {
+            return rounds.waitedMs();
+        }
+
+        @Override
+        public void requestRound() {
+            requested = true;
         }
     }
 
@@ -224,6 +310,14 @@ public final class Confirmations implements Replication.AckRequester {
         @Override
         public void feed(int database, Args args) {
             rounds.onWrite(args.encodedBytes());
+            if (keys != null) {
+                Command command = engine.commands().findPropagated(args);
+                if (command == null || writeOffset == UNKNOWN) {
+                    keys.onAnyKeyWritten(replication.offset());
+                } else {
+                    keys.onWrite(command, args, replication.offset());
+                }
+            }
             writeOffset = replication.offset();
         }
 

@@ -2,6 +2,7 @@ package io.clusterjar.engine.site.confirmation;
 
 import io.clusterjar.engine.site.rules.Quorum;
 import io.clusterjar.engine.util.Fifo;
+import java.util.function.LongSupplier;
 
 /**
  * The numbered rounds in which a master asks its replicas for acknowledgements. A command belongs to the first round
@@ -13,16 +14,28 @@ final class Rounds {
     /** Beyond this number of incomplete rounds, a new one replaces the last. */
     static final int MAX_RUNNING = 16;
 
+    /** A round is overdue after this time, and the time for its writes on a slow link. */
+    private static final long MIN_OVERDUE_MS = 100;
+
+    private static final long MAX_OVERDUE_MS = 1000;
+    private static final long SLOW_BYTES_PER_MS = 500;
+
     private record Round(long number, long writeOffset, long freshOffset, long writtenBytes) {}
 
     private final Quorum quorum;
+    private final LongSupplier clockMs;
     private final Fifo<Round> running = new Fifo<>();
     private long next = 1;
     private long completed;
     private long writtenBytes;
     private long confirmedBytes;
+    /** The start of the first round that is running, or the end of the previous one if that is later. */
+    private long progressMs;
 
-    Rounds(Quorum quorum) {
+    private boolean stalled;
+
+    Rounds(Quorum quorum, LongSupplier clockMs) {
+        this.clockMs = clockMs;
         this.quorum = quorum;
     }
 
@@ -50,6 +63,21 @@ final class Rounds {
         return !running.isEmpty();
     }
 
+    /** Returns the time for which rounds have been running without one completing, or 0. */
+    long waitedMs() {
+        return isRunning() ? clockMs.getAsLong() - progressMs : 0;
+    }
+
+    /** Returns true from when a round is overdue, or {@link #stall} is called, until a round is complete. */
+    boolean isStalled() {
+        return stalled
+                || waitedMs() >= Math.min(MAX_OVERDUE_MS, MIN_OVERDUE_MS + unconfirmedBytes() / SLOW_BYTES_PER_MS);
+    }
+
+    void stall() {
+        stalled = true;
+    }
+
     /**
      * Starts a round, and returns its number.
      *
@@ -57,7 +85,9 @@ final class Rounds {
      * @param streamOffset the end of the stream
      */
     long start(long writeOffset, long streamOffset) {
-        if (running.size() == MAX_RUNNING) {
+        if (!isRunning()) {
+            progressMs = clockMs.getAsLong();
+        } else if (running.size() == MAX_RUNNING) {
             running.removeLast();
         }
         running.add(new Round(next, writeOffset, streamOffset + 1, writtenBytes));
@@ -71,6 +101,8 @@ final class Rounds {
             Round round = running.remove();
             completed = round.number();
             confirmedBytes = round.writtenBytes();
+            progressMs = clockMs.getAsLong();
+            stalled = false;
         }
         return completed > before;
     }
@@ -81,11 +113,14 @@ final class Rounds {
 
     /** Forgets the rounds and the writes of a term that has ended. */
     void reset() {
-        cancel();
+        running.clear();
         confirmedBytes = writtenBytes;
+        stalled = false;
     }
 
+    /** Forgets the rounds for which no client waits. */
     void cancel() {
+        stalled = isStalled();
         running.clear();
     }
 }

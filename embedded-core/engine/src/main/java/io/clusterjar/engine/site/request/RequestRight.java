@@ -32,7 +32,7 @@ public enum RequestRight {
     /** Returns the right for a request. One that is not listed here needs that of a driver. */
     public static RequestRight of(SiteRequest request) {
         return switch (request) {
-            case STATUS, EVENTS, CONFIRM -> READ;
+            case STATUS, EVENTS, CONFIRM, OUTCOME -> READ;
             case FOLLOW -> REPLICA;
             default -> DRIVER;
         };

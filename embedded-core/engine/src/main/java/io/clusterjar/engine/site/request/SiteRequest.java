@@ -19,6 +19,8 @@ public enum SiteRequest {
      * or read, and has acknowledged this master since.
      */
     CONFIRM,
+    /** Returns {@code OK} if the connection's previous request was executed, and else {@link #NOT_EXECUTED}. */
+    OUTCOME,
     /** Returns an {@code EventBacklog}. */
     EVENTS,
     /** Removes and returns the batches of events that this node's masters have delivered. */
@@ -41,7 +43,7 @@ public enum SiteRequest {
     RENAME;
 
     public static final String UNSUPPORTED = "ERR Unrecognized REPLCONF option";
-    /** The error code of {@link #CONFIRM} after a rejected request, which needs no confirmation. */
+    /** The error code of {@link #CONFIRM} and {@link #OUTCOME} after a rejected request. */
     public static final String NOT_EXECUTED = "NOTEXECUTED";
 
     public static final String OPTION = "clusterjar-site";

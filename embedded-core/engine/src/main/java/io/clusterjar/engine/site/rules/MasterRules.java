@@ -276,7 +276,7 @@ public final class MasterRules implements Quorum {
     }
 
     /** Returns true if enough members to confirm a write have acknowledged this master in the last seconds. */
-    boolean isFollowed() {
+    public boolean isFollowed() {
         return active && countMembers(withMaster(followers.moving())) >= quorum();
     }
 

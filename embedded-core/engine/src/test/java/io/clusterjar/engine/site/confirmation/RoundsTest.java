@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.engine.site.rules.Quorum;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RoundsTest {
-    private final Rounds rounds = new Rounds(new Majority());
+    private long nowMs;
+    private final Rounds rounds = new Rounds(new Majority(), () -> nowMs);
     private long fsyncedOffset;
     private long receivedOffset;
 
@@ -34,6 +37,23 @@ class RoundsTest {
 
         assertThat(completedAt(0, Rounds.MAX_RUNNING)).isEqualTo(Rounds.MAX_RUNNING - 1);
         assertThat(completedAt(0, Rounds.MAX_RUNNING + 1)).isEqualTo(Rounds.MAX_RUNNING + 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 100", "50000, 200", "5000000, 1000"})
+    void shouldStallFromWhenARoundIsOverdueUntilALaterOneIsComplete(int writtenBytes, long overdueMs) {
+        rounds.onWrite(writtenBytes);
+        rounds.start(10, 20);
+        nowMs = overdueMs - 1;
+        assertThat(rounds.isStalled()).isFalse();
+
+        nowMs = overdueMs;
+        rounds.cancel();
+        long round = rounds.start(10, 20);
+
+        assertThat(rounds.isStalled()).isTrue();
+        assertThat(completedAt(10, 21)).isEqualTo(round);
+        assertThat(rounds.isStalled()).isFalse();
     }
 
     private final class Majority implements Quorum {
