@@ -4,6 +4,7 @@ import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.edge.internal.client.CallOptions;
+import io.clusterjar.edge.internal.client.Outcome;
 import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.outbox.KeyEvent;
 import io.clusterjar.edge.internal.outbox.OutboxService;
@@ -15,9 +16,11 @@ import io.clusterjar.engine.site.events.EventKeys;
 import io.clusterjar.engine.util.Bytes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +29,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Until its {@linkplain #withTimeout timeout}, the client retries a command that was certainly not executed: after
  * {@code MOVED}, {@code ASK}, {@code TRYAGAIN}, {@code CLUSTERDOWN}, {@code LOADING} or {@code NOREPLICAS}, and while the
- * node is stopped or unreachable. A script must therefore not return one of these errors after it has written. The client
- * also repeats a read whose reply was lost. It never repeats another command that may have been executed.
+ * node is stopped or unreachable. An error that a script returns reaches the caller, whatever its code. The client also
+ * repeats a read whose reply was lost. It never repeats another command that may have been executed.
+ *
+ * <p>By default, a write returns once it is {@linkplain EdgeRedisBuilder#confirmReplies confirmed}, which takes an
+ * fsync. Use {@link #executeAll} for many commands.
  *
  * <p>ACL rules and {@code rename-command} do not apply on this machine. On other machines, the client authenticates with
  * this machine's password, or else with {@code masteruser} and {@code masterauth}, and uses the nodes' certificate.
@@ -148,13 +154,68 @@ public final class EdgeClient {
      *     {@code WAIT} or {@code SUBSCRIBE}
      */
     public @Nullable Object execute(String... words) {
-        return JavaReplyDecoder.of(run(RequestArgs.utf8(words)), RedisErrorException::new);
+        return decode(run(RequestArgs.utf8(words)));
+    }
+
+    private static @Nullable Object decode(RespValue reply) {
+        return JavaReplyDecoder.of(requireSpace(reply), RedisErrorException::new);
     }
 
     /** Executes a binary command like {@link #execute}. Strings in the reply are returned as {@code byte[]}. */
     public @Nullable Object executeBytes(byte[]... words) {
         RequestArgs.check("words", words);
-        return JavaReplyDecoder.ofBinary(run(words), RedisErrorException::new);
+        return JavaReplyDecoder.ofBinary(requireSpace(run(words)), RedisErrorException::new);
+    }
+
+    /**
+     * Executes many commands, and waits once for all of them. The commands share round trips and fsyncs, and the shards
+     * of a site work at the same time. The commands are no transaction: each succeeds or fails alone, and other clients
+     * can run between them.
+     *
+     * <pre>{@code
+     * List<EdgeClient.Result> results = client.executeAll(List.of(List.of("SET", "a", "1"), List.of("INCR", "b")));
+     * Object count = results.get(1).value(); // throws if INCR has failed
+     * }</pre>
+     *
+     * <p>Commands take effect in their order: on a single machine all of them, and in a site those of each hash slot. The
+     * client retries a rejected command only if that keeps the order. The {@linkplain #withTimeout timeout} applies to
+     * the whole call.
+     *
+     * <p>In a site, a command without a key runs after all earlier commands and before all later ones. So does each
+     * write of a client that waits for replicas, an fsync or a majority.
+     *
+     * @param commands the words of each command, as for {@link #execute}
+     * @return one result for each command, in the same order
+     * @throws IllegalArgumentException if {@link #execute} would throw it for a command; no command was sent
+     * @throws ClusterjarException if the client is closed or too busy; no command was sent
+     * @since 0.1.0
+     */
+    public List<Result> executeAll(List<? extends List<String>> commands) {
+        List<byte[][]> encoded =
+                new ArrayList<>(Objects.requireNonNull(commands, "commands").size());
+        for (List<String> words : commands) {
+            encoded.add(
+                    RequestArgs.utf8(Objects.requireNonNull(words, "command").toArray(new String[0])));
+        }
+        try {
+            return encoded.isEmpty()
+                    ? List.of()
+                    : sessions.executeAll(encoded, options).stream()
+                            .map(EdgeClient::resultOf)
+                            .toList();
+        } catch (IOException e) {
+            throw translate(e);
+        }
+    }
+
+    private static Result resultOf(Outcome outcome) {
+        try {
+            return outcome.failure() != null
+                    ? new Result(null, translate(outcome.failure()))
+                    : new Result(decode(Objects.requireNonNull(outcome.reply())), null);
+        } catch (RedisErrorException | OutboxFullException e) {
+            return new Result(null, e);
+        }
     }
 
     /** Executes {@code GET} and returns the value, or null if the key does not exist. */
@@ -201,14 +262,56 @@ public final class EdgeClient {
 
     private RespValue run(byte[][] command) {
         try {
-            RespValue reply = sessions.execute(command, options);
-            if (reply instanceof RespValue.ErrorReply error && error.code().equals(EventKeys.FULL)) {
-                throw new OutboxFullException(
-                        error.text().substring(EventKeys.FULL.length()).strip());
-            }
-            return reply;
+            return sessions.execute(command, options);
         } catch (IOException e) {
-            throw new UnconfirmedWriteException(e.getMessage(), e);
+            throw translate(e);
+        }
+    }
+
+    private static RuntimeException translate(Exception failure) {
+        return failure instanceof RuntimeException unchecked
+                ? unchecked
+                : new UnconfirmedWriteException(failure.getMessage(), failure);
+    }
+
+    private static RespValue requireSpace(RespValue reply) {
+        if (reply instanceof RespValue.ErrorReply error && error.code().equals(EventKeys.FULL)) {
+            throw new OutboxFullException(
+                    error.text().substring(EventKeys.FULL.length()).strip());
+        }
+        return reply;
+    }
+
+    /**
+     * The result of one command of {@link #executeAll}. Immutable.
+     *
+     * @since 0.1.0
+     */
+    public static final class Result {
+        private final @Nullable Object value;
+        private final @Nullable RuntimeException error;
+
+        private Result(@Nullable Object value, @Nullable RuntimeException error) {
+            this.value = value;
+            this.error = error;
+        }
+
+        /** Returns what {@link EdgeClient#execute} would have returned, or throws the {@link #error}. */
+        public @Nullable Object value() {
+            if (error != null) {
+                throw error;
+            }
+            return value;
+        }
+
+        /** Returns what {@link EdgeClient#execute} would have thrown, or empty if the command has succeeded. */
+        public Optional<RuntimeException> error() {
+            return Optional.ofNullable(error);
+        }
+
+        @Override
+        public String toString() {
+            return String.valueOf(error != null ? error : value);
         }
     }
 }

@@ -640,10 +640,20 @@ final class EventLoop implements NetworkLoop {
     void endInProcessCall() {
         boolean wake = hasWork() || timers.nextNs() < deadlineBeforeCallNs;
         DUE_NS.setRelease(this, wake ? nowNs : deadlineBeforeCallNs);
+        returnLease(wake);
+    }
+
+    /** Returns an in-process caller's lease. A task that was queued meanwhile has not woken the loop. */
+    void returnLease(boolean wake) {
         lease.exit();
-        if (wake) {
+        if (wake || hasPostedTasks()) {
             wakeup();
         }
+    }
+
+    /** Thread-safe. */
+    boolean hasPostedTasks() {
+        return !inbox.isEmpty();
     }
 
     void cancelTimers(NodeHost host) {

@@ -22,6 +22,10 @@ final class LoopLease {
         return waiting == null && holder.compareAndSet(FREE, CALLER);
     }
 
+    boolean isHeldByCaller() {
+        return holder.get() == CALLER;
+    }
+
     /** Releases an in-process caller's lease. */
     void exit() {
         holder.set(FREE);

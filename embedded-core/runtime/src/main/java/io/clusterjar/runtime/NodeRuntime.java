@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -255,6 +256,14 @@ public abstract class NodeRuntime implements AutoCloseable {
      * failure. Must not be called from node callbacks, which could deadlock.
      */
     public abstract <T extends @Nullable Object> T call(NodeHost host, Callable<T> action);
+
+    /**
+     * Like {@link #call}, but may return before the task has run. Tasks of one thread run in order, and must not throw.
+     * A task that is still queued when the runtime closes never runs.
+     */
+    public void submit(NodeHost host, Runnable task) {
+        call(host, Executors.callable(task));
+    }
 
     /** Runs a read-only query while all loops are stopped. May be cheaper than {@link #atSafepoint}. */
     public abstract <T extends @Nullable Object> T inspect(Supplier<T> action);

@@ -320,7 +320,7 @@ public final class RealTimeRuntime extends NodeRuntime {
         for (int i = 0; i < loops.size(); i++) {
             if (!loops.get(i).lease.tryEnter()) {
                 while (--i >= 0) {
-                    loops.get(i).lease.exit();
+                    loops.get(i).returnLease(false);
                 }
                 return false;
             }
@@ -392,6 +392,27 @@ public final class RealTimeRuntime extends NodeRuntime {
         return call.await();
     }
 
+    /** In production, a caller that finds the loop busy leaves its task to the thread that runs the loop. */
+    @Override
+    public void submit(NodeHost host, Runnable task) {
+        if (!production || !canBlock()) {
+            super.submit(host, task);
+        } else if (!host.loop().hasPostedTasks() && tryEnterInProcess()) {
+            try {
+                host.markDirty();
+                task.run();
+            } finally {
+                exitInProcess();
+            }
+        } else {
+            host.loop().queueWithRetry(() -> {
+                host.markDirty();
+                task.run();
+            });
+            runQueued(host.loop());
+        }
+    }
+
     @Override
     void runInBackground(Runnable task) {
         backgroundTasks.submit(task);
@@ -412,7 +433,7 @@ public final class RealTimeRuntime extends NodeRuntime {
         } catch (RuntimeClosedException closed) {
             ran = true; // no node is left to receive the completion
         } finally {
-            if (!ran) {
+            if (!ran && !loop.lease.isHeldByCaller()) { // that caller finds the task
                 loop.wakeupIfSleeping();
             }
         }

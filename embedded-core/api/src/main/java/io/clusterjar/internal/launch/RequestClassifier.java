@@ -140,6 +140,12 @@ public final class RequestClassifier {
                         || spec.has(CommandFlag.MAY_REPLICATE) && (spec.categories() & AclCategory.SCRIPTING) != 0);
     }
 
+    /** Returns true if the last classified request runs a script or a function, which can return any error. */
+    public boolean runsScript() {
+        CommandSpec spec = last.spec;
+        return spec != null && spec.hasKeys() && (spec.categories() & AclCategory.SCRIPTING) != 0;
+    }
+
     /** Returns true if the last classified request only reads data, so that it is safe to repeat. */
     public boolean isReadOnly() {
         CommandSpec spec = last.spec;

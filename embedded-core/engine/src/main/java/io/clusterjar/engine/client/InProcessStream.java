@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-process client connection. The node handles a request within {@link #send}, and replies are buffered until they
- * are polled. Used on the node's thread or while the node is at a safepoint.
+ * are polled. Used on the node's thread or while the node is at a safepoint. {@link #poll} and {@link #hasEnded} are
+ * thread-safe.
  */
 public final class InProcessStream extends DirectStream {
     /** The network endpoint name of in-process callers. */
@@ -26,6 +27,7 @@ public final class InProcessStream extends DirectStream {
     private final RespReader replies = new RespReader();
     private final boolean administrative;
     private boolean skipNextReply;
+    private @Nullable Runnable onChange;
 
     public InProcessStream(Address node, Net.StreamAcceptor acceptor) {
         this(node, acceptor, false);
@@ -52,16 +54,37 @@ public final class InProcessStream extends DirectStream {
             for (byte[] arg : args) {
                 request.bulk(arg);
             }
-            if (handler != null) {
-                handler.onData(this, request.buffer(), 0, request.length());
-            }
+            send(request);
         } finally {
             request.truncate(0); // a partial request must not precede the next one
         }
     }
 
+    /** Passes commands that are already encoded. */
+    public void send(RespWriter commands) {
+        if (handler != null) {
+            handler.onData(this, commands.buffer(), 0, commands.length());
+        }
+    }
+
+    /** Sets a task that runs on the node's thread after output has arrived, and when the stream closes. */
+    public void onChange(Runnable task) {
+        onChange = task;
+    }
+
+    private void signal() {
+        if (onChange != null) {
+            onChange.run();
+        }
+    }
+
+    /** Returns true once no further output can arrive. */
+    public synchronized boolean hasEnded() {
+        return !isOpen();
+    }
+
     /** Returns the next reply, or null if none has arrived. */
-    public @Nullable RespValue poll() {
+    public synchronized @Nullable RespValue poll() {
         RespValue next = replies.next();
         if (skipNextReply && next != null && !(next instanceof RespValue.Push)) {
             skipNextReply = false;
@@ -90,6 +113,27 @@ public final class InProcessStream extends DirectStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
-        replies.feed(bytes, offset, length);
+        synchronized (this) {
+            replies.feed(bytes, offset, length);
+        }
+        signal();
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            super.close();
+        }
+        signal();
+    }
+
+    @Override
+    public void closeNow() {
+        close();
+    }
+
+    @Override
+    public void reset() {
+        close();
     }
 }

@@ -80,7 +80,7 @@ final class AllShards {
 
     private Reply call(Target master, byte[][] command, @Nullable CallOptions waitFor) throws IOException {
         Reply reply = connections.exchange(master, command, waitFor);
-        if (Session.isTransient(reply) || reply.isError("READONLY")) {
+        if (Call.isTransient(reply) || reply.isError("READONLY")) {
             throw new NotSentException(master + " replied " + reply.readableText(), null);
         }
         return reply;

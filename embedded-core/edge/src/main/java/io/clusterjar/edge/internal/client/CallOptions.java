@@ -64,8 +64,8 @@ public record CallOptions(
     }
 
     /** Returns true if a reply needs the acknowledgements. An error can depend on data, or follow a script's writes. */
-    boolean waitsAfter(Reply reply) {
-        return !reply.isError() || (majority && !Session.isTransient(reply));
+    boolean waitsAfter(Reply reply, boolean isScript) {
+        return !reply.isError() || (majority && (isScript || !Call.isTransient(reply)));
     }
 
     /** Returns the command that waits for the acknowledgements of the connection's last write. */

@@ -1,14 +1,13 @@
 package io.clusterjar.edge.internal.client;
 
 import io.clusterjar.engine.port.net.Address;
-import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.Transport;
-import io.clusterjar.internal.launch.InProcessConnections;
 import io.clusterjar.internal.launch.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,24 +18,22 @@ import org.jspecify.annotations.Nullable;
 /** The connections of one session, opened on demand, one per node. Used by one thread at a time. */
 final class Connections implements Transport<Target> {
     /** The least time for a reply. A write that is sent just before the deadline would otherwise be unconfirmed. */
-    private static final Duration MIN_REPLY_TIME = Duration.ofMillis(500);
+    static final Duration MIN_REPLY_TIME = Duration.ofMillis(500);
     /** The time for the reply of {@code WAIT} to arrive after its own timeout. */
     private static final Duration WAIT_MARGIN = Duration.ofMillis(500);
     /** How long a silent node may still reply after it has lost the slot. After a handover, it replies {@code MOVED}. */
     private static final long REPLACED_NS = TimeUnit.SECONDS.toNanos(2);
-
-    private static final List<String> REJECTIONS_OF_BOTH = List.of("BUSY ", "NOAUTH ", "NOPERM ");
 
     private final Launcher launcher;
     private final LocalNodes nodes;
     private final ClientHost host;
     private final Waits waits;
     private final KnownNodes known;
-    private final InProcessConnections local;
-    private final Map<Target.Remote, RemoteConnection> remote = new LinkedHashMap<>();
+    private final Map<Target, NodeConnection> open = new LinkedHashMap<>();
 
     // The current command.
     private int slot;
+    private boolean runsScript;
     private long deadlineNs;
     private @Nullable CallOptions confirmation;
     /** The whole limit until the first call, which therefore need not read the clock. */
@@ -48,27 +45,29 @@ final class Connections implements Transport<Target> {
         this.host = host;
         this.waits = waits;
         this.known = known;
-        this.local = InProcessConnections.administrative(launcher);
     }
 
     /**
      * Sets the limits of the following calls.
      *
+     * @param limit the time until {@code endNs}, if the caller knows it without reading the clock
      * @param waitFor the acknowledgements to wait for after the reply, or null
      */
-    void begin(int commandSlot, Duration limit, long endNs, @Nullable CallOptions waitFor) {
-        slot = commandSlot;
+    void begin(Call call, @Nullable Duration limit, long endNs, @Nullable CallOptions waitFor) {
+        slot = call.slot();
+        runsScript = call.runsScript();
         unspent = limit;
         deadlineNs = endNs;
         confirmation = waitFor;
     }
 
+    /** Sends the current command. Throws {@link ScriptErrorException} for an error that must not be followed. */
     @Override
     public Reply call(Target target, boolean asking, byte[]... command) throws IOException {
         if (asking) {
             sendAsking(target);
         }
-        return exchange(target, command, confirmation);
+        return exchange(target, command, runsScript, confirmation);
     }
 
     private void sendAsking(Target target) throws NotSentException {
@@ -81,83 +80,61 @@ final class Connections implements Transport<Target> {
 
     /** Sends a command to one node, and waits for the acknowledgements of {@code waitFor} unless that is null. */
     Reply exchange(Target target, byte[][] command, @Nullable CallOptions waitFor) throws IOException {
-        return target instanceof Target.Local node
-                ? callLocal(node, command, waitFor)
-                : callRemote((Target.Remote) target, command, waitFor);
+        return exchange(target, command, false, waitFor);
     }
 
-    private Reply callLocal(Target.Local target, byte[][] command, @Nullable CallOptions waitFor) throws IOException {
-        if (!target.isRunning()) {
-            unspent = null;
-            throw new NotSentException(target + " is not running", null);
-        }
+    private Reply exchange(Target target, byte[][] command, boolean isScript, @Nullable CallOptions waitFor)
+            throws IOException {
+        NodeConnection connection = connectionTo(target);
         Duration limit = replyLimit();
-        try {
-            if (waitFor == null) {
-                return new Reply(local.call(target.node(), limit, command));
-            }
-            Reply reply = new Reply(local.callAndSend(
-                    target.node(),
-                    limit,
-                    command,
-                    waitFor.waitCommand(limit),
-                    first -> !waitFor.waitsAfter(new Reply(first))));
-            if (waitFor.waitsAfter(reply)) {
-                confirm(target, waitFor, reply, new Reply(local.receive(target.node(), limit.plus(WAIT_MARGIN))));
-            }
-            return reply;
-        } catch (IllegalStateException | UncheckedIOException e) {
-            throw new IOException(e.getMessage(), e);
+        boolean asksOutcome = isScript && (waitFor == null || !waitFor.majority()); // CONFIRM reports it too
+        List<byte[][]> requests = new ArrayList<>(3);
+        requests.add(command);
+        if (asksOutcome) {
+            requests.add(Call.outcomeRequest());
         }
-    }
-
-    private Reply callRemote(Target.Remote target, byte[][] command, @Nullable CallOptions waitFor) throws IOException {
-        unspent = null;
-        if (Thread.currentThread().isInterrupted()) { // it could send, but not wait for the reply
-            throw new NotSentException("the thread is interrupted", null);
+        if (waitFor != null) {
+            requests.add(waitFor.waitCommand(limit));
         }
-        RemoteConnection connection = connectionTo(target);
-        Duration limit = replyLimit();
         Reply reply;
+        Reply outcome = null;
         Reply acknowledgements = null;
         boolean reusable = false;
         try {
-            connection.send(command, waitFor == null ? null : waitFor.waitCommand(limit));
-            reply = connection.receive(limit, new Takeover());
-            if (waitFor != null && waitFor.waitsAfter(reply)) {
-                acknowledgements = connection.receive(limit.plus(WAIT_MARGIN), new Takeover());
+            connection.send(requests);
+            reply = connection.receive(limit, new Takeover(slot));
+            if (asksOutcome) {
+                outcome = connection.receive(limit, new Takeover(slot));
+            }
+            if (waitFor != null && waitFor.waitsAfter(reply, isScript)) {
+                acknowledgements = connection.receive(limit.plus(WAIT_MARGIN), new Takeover(slot));
+                outcome = outcome != null ? outcome : acknowledgements;
             }
             reusable = waitFor == null || acknowledgements != null;
-        } catch (NotSentException e) {
-            throw new NotSentException(target + ": " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new IOException(target + ": " + e.getMessage(), e);
+            throw naming(target, e);
         } finally {
             if (!reusable) {
                 drop(target);
             }
         }
-        if (waitFor != null && acknowledgements != null) {
-            confirm(target, waitFor, reply, acknowledgements);
+        if (outcome == null || Call.wasRejected(reply, outcome, slot)) {
+            return reply;
+        }
+        String shortfall = waitFor == null || acknowledgements == null ? null : waitFor.shortfall(acknowledgements);
+        if (shortfall != null) {
+            throw new IOException(target + " executed it, but " + shortfall);
+        } else if (isScript && Call.isTransient(reply)) {
+            throw new ScriptErrorException(reply);
         }
         return reply;
     }
 
-    private static void confirm(Target target, CallOptions waitFor, Reply reply, Reply acknowledgements)
-            throws IOException {
-        String shortfall = waitFor.shortfall(acknowledgements);
-        if (shortfall != null && !wasRejected(reply, acknowledgements)) {
-            throw new IOException(target + " executed it, but " + shortfall);
-        }
-    }
-
-    /** Returns true if the node did not execute the command. During a slow script, it rejects both requests. */
-    private static boolean wasRejected(Reply reply, Reply acknowledgements) {
-        return reply.isError()
-                && (acknowledgements.text().startsWith(SiteRequest.NOT_EXECUTED)
-                        || REJECTIONS_OF_BOTH.stream()
-                                .anyMatch(code -> reply.text().startsWith(code)
-                                        && acknowledgements.text().startsWith(code)));
+    static IOException naming(Target target, IOException failure) {
+        String message = target + ": " + failure.getMessage();
+        return failure instanceof NotSentException
+                ? new NotSentException(message, failure)
+                : new IOException(message, failure);
     }
 
     private Duration replyLimit() {
@@ -166,20 +143,34 @@ final class Connections implements Transport<Target> {
         return left.compareTo(MIN_REPLY_TIME) < 0 ? MIN_REPLY_TIME : left;
     }
 
-    private RemoteConnection connectionTo(Target.Remote target) throws NotSentException {
-        RemoteConnection open = remote.get(target);
-        if (open != null) {
-            requireTime(target);
-            if (open.isUsable()) {
-                return open;
+    /** Returns a connection without pending replies. The caller receives all of its replies, or {@link #drop}s it. */
+    NodeConnection connectionTo(Target target) throws NotSentException {
+        if (target instanceof Target.Remote remote) {
+            unspent = null;
+            if (Thread.currentThread().isInterrupted()) { // it could send, but not wait for the reply
+                throw new NotSentException("the thread is interrupted", null);
             }
-            drop(target);
+            requireTime(remote);
+        } else if (!((Target.Local) target).isRunning()) {
+            unspent = null;
+            throw new NotSentException(target + " is not running", null);
         }
-        requireTime(target);
+        NodeConnection connection = open.get(target);
+        if (connection == null || !connection.isUsable()) {
+            drop(target);
+            connection = connect(target);
+            open.put(target, connection);
+        }
+        return connection;
+    }
+
+    private NodeConnection connect(Target target) throws NotSentException {
         try {
-            RemoteConnection opened = RemoteConnection.open(launcher.runtime(), waits, host.dial(target.address()));
-            remote.put(target, opened);
-            return opened;
+            if (target instanceof Target.Remote remote) {
+                requireTime(remote);
+                return RemoteConnection.open(launcher.runtime(), waits, host.dial(remote.address()));
+            }
+            return new LocalConnection(launcher, waits, (Target.Local) target);
         } catch (IOException | IllegalStateException | IllegalArgumentException | UncheckedIOException e) {
             throw new NotSentException("cannot connect to " + target + ": " + e.getMessage(), e);
         }
@@ -192,8 +183,8 @@ final class Connections implements Transport<Target> {
         }
     }
 
-    private void drop(Target.Remote target) {
-        RemoteConnection connection = remote.remove(target);
+    void drop(Target target) {
+        NodeConnection connection = open.remove(target);
         if (connection != null) {
             connection.close();
         }
@@ -216,19 +207,29 @@ final class Connections implements Transport<Target> {
         return running.isEmpty() ? known.all() : running;
     }
 
-    /** Closes the in-process connections. {@link ClientHost#close} closes the others. */
     void close() {
-        local.close();
+        open.values().forEach(NodeConnection::close);
+        open.clear();
+    }
+
+    /** Returns the condition under which a reply for a slot is no longer awaited. */
+    BooleanSupplier takeoverOf(int awaitedSlot) {
+        return new Takeover(awaitedSlot);
     }
 
     /** Detects that the cluster has given the slot to another node while a reply is due. */
     private final class Takeover implements BooleanSupplier {
+        private final int awaitedSlot;
         private @Nullable Address firstOwner;
         private long lastOwnedNs;
 
+        Takeover(int awaitedSlot) {
+            this.awaitedSlot = awaitedSlot;
+        }
+
         @Override
         public boolean getAsBoolean() {
-            Address owner = nodes.ownerOf(slot);
+            Address owner = nodes.ownerOf(awaitedSlot);
             if (firstOwner == null) {
                 firstOwner = owner;
             }

@@ -14,6 +14,7 @@ import io.clusterjar.runtime.NodeRuntime;
 import io.clusterjar.runtime.RuntimeClosedException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -22,10 +23,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blocking connection to a node of another machine. One caller at a time uses it, while the event loop does its I/O,
- * so a send never blocks. It must be closed after any exception.
+ * A connection to a node of another machine. The event loop does its I/O, so a send never blocks.
  */
-final class RemoteConnection implements RespLink.Owner {
+final class RemoteConnection implements NodeConnection, RespLink.Owner {
     /** The limit of the connect, the TLS handshake and the authentication together, and of a {@code PING}. */
     private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(2);
     /** After this idle time, a {@code PING} precedes the command, because the peer may have vanished silently. */
@@ -68,12 +68,13 @@ final class RemoteConnection implements RespLink.Owner {
     }
 
     private Reply greet(byte[][] command) throws IOException {
-        send(command, null);
+        send(List.<byte[][]>of(command));
         return receive(GREETING_TIMEOUT, () -> false);
     }
 
     /** Returns false if the connection has ended, or was idle and fails a {@code PING}. */
-    boolean isUsable() {
+    @Override
+    public boolean isUsable() {
         try {
             return isOpen()
                     && (waits.nowNs() - lastReplyNs < IDLE_NS
@@ -87,9 +88,9 @@ final class RemoteConnection implements RespLink.Owner {
         return endReason == null && host.isAlive();
     }
 
-    /** Sends one or two commands in one write, so that the server executes them in one iteration. */
-    void send(byte[][] command, byte @Nullable [][] second) throws NotSentException {
-        Request request = new Request(command, second);
+    @Override
+    public void send(List<byte[][]> commands) throws NotSentException {
+        Request request = new Request(commands);
         boolean sent;
         try {
             sent = runtime.call(host, () -> {
@@ -107,12 +108,8 @@ final class RemoteConnection implements RespLink.Owner {
         }
     }
 
-    /**
-     * Returns the next reply.
-     *
-     * @param replaced polled while no reply arrives; true ends the wait, because another node has taken over
-     */
-    Reply receive(Duration timeout, BooleanSupplier replaced) throws IOException {
+    @Override
+    public Reply receive(Duration timeout, BooleanSupplier replaced) throws IOException {
         long endNs = waits.nowNs() + timeout.toNanos();
         while (true) {
             boolean signalled = awaitEvent(Math.min(CHECK_INTERVAL_NS, endNs - waits.nowNs()));
@@ -149,7 +146,8 @@ final class RemoteConnection implements RespLink.Owner {
     }
 
     /** Resets the connection, so that the kernel does not deliver an abandoned command later. */
-    void close() {
+    @Override
+    public void close() {
         if (isOpen()) {
             runtime.ifOpen(() -> {
                 if (host.isAlive()) {
@@ -178,23 +176,20 @@ final class RemoteConnection implements RespLink.Owner {
 
     /** Encoded on the caller's thread, so that a command too large for the heap fails alone. */
     private final class Request implements RespLink.Request {
-        private final byte[] first;
-        private final byte[] second;
+        private final List<byte[]> encoded;
 
-        Request(byte[][] first, byte @Nullable [][] second) {
-            this.first = RespWriter.request(first);
-            this.second = second == null ? new byte[0] : RespWriter.request(second);
+        Request(List<byte[][]> commands) {
+            encoded = commands.stream().map(RespWriter::request).toList();
         }
 
         @Override
         public void write(RespWriter out) {
-            out.raw(first, 0, first.length);
-            out.raw(second, 0, second.length);
+            encoded.forEach(command -> out.raw(command, 0, command.length));
         }
 
         @Override
         public int replies() {
-            return second.length == 0 ? 1 : 2;
+            return encoded.size();
         }
 
         @Override

@@ -1,10 +1,7 @@
 package io.clusterjar.edge.internal.client;
 
-import io.clusterjar.ClusterjarException;
-import io.clusterjar.engine.port.time.Durations;
+import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.protocol.RespValue;
-import io.clusterjar.engine.site.events.EventKeys;
-import io.clusterjar.engine.util.Bytes;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.client.Route;
 import io.clusterjar.internal.client.RoutingClient;
@@ -13,8 +10,8 @@ import io.clusterjar.internal.client.Transport.NotSentException;
 import io.clusterjar.internal.launch.RequestClassifier;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,11 +25,8 @@ final class Session {
     private static final Route.Policy POLICY = new Route.Policy(5, 0, false);
 
     private static final long FIRST_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final int MAX_DOUBLINGS = 16;
     private static final long MAX_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(Route.RETRY_DELAY_MS);
-
-    /** The errors with which a server rejects a command before it executes it, for a reason that passes. */
-    private static final List<String> TRANSIENT_ERRORS = List.of(
-            "MOVED ", "ASK ", "TRYAGAIN ", "CLUSTERDOWN ", "LOADING ", "NOREPLICAS ", "UNBLOCKED force unblock");
 
     private final Runnable checkOpen;
     private final LocalNodes nodes;
@@ -54,74 +48,73 @@ final class Session {
 
     /** Implements {@link SessionPool#execute}, within {@code limit} of the timeout. */
     RespValue execute(byte[][] command, CallOptions options, Duration limit) throws IOException, InterruptedException {
-        requireSupported(command);
-        int slot = classifier.slotOf(command);
+        return execute(Call.of(command, options, classifier), options, limit);
+    }
+
+    /** Implements {@link SessionPool#executeAll}, within {@code limit} of the timeout. */
+    List<Outcome> executeAll(List<byte[][]> commands, CallOptions options, Duration limit) {
+        List<Call> calls = new ArrayList<>(commands.size());
+        for (byte[][] command : commands) {
+            calls.add(Call.of(command, options, classifier));
+        }
+        return new Batch(this, connections, waits, nodes.isClustered(), options, limit).execute(calls);
+    }
+
+    RespValue execute(Call call, CallOptions options, Duration limit) throws IOException, InterruptedException {
+        int slot = call.slot();
         long deadlineNs = waits.nowNs() + limit.toNanos();
-        CallOptions waitFor = options.waits() && classifier.mayWrite() ? options : null;
-        byte[][] request = options.event() == null || classifier.isReadOnly() ? command : withEvent(command, options);
+        CallOptions waitFor = options.waits() && call.mayWrite() ? options : null;
         SiteCommand kind =
-                slot == SlotMap.NO_SLOT && nodes.isClustered() ? SiteCommand.of(command, classifier.mayWrite()) : null;
-        connections.begin(slot, limit, deadlineNs, waitFor);
-        long delayNs = FIRST_DELAY_NS;
+                slot == SlotMap.NO_SLOT && nodes.isClustered() ? SiteCommand.of(call.command(), call.mayWrite()) : null;
+        connections.begin(call, limit, deadlineNs, waitFor);
         for (int attempt = 0; ; attempt++) {
             String problem;
             IOException cause = null;
             try {
                 if (kind != null) {
-                    return allShards.attempt(kind, command, waitFor);
+                    return allShards.attempt(kind, call.command(), waitFor);
                 }
                 Route<Target> route = router.route(slot, firstTarget(slot, attempt));
-                Reply reply = router.execute(route, request);
-                if (reply.isError() && reply.text().matches("(?s)ERR unknown command ." + EventKeys.COMMAND + ".*")) {
-                    throw new ClusterjarException("The master " + route.node() + " has no outbox, so " + name(command)
-                            + " has changed nothing. Every machine needs outbox(..), and this version of clusterjar");
-                } else if (!isTransient(reply)) {
+                Reply reply = router.execute(route, call.request());
+                call.requireOutbox(reply, route.node());
+                if (!Call.isTransient(reply)) {
                     return reply.value();
                 }
                 problem = route.node() + " replied " + reply.readableText();
+            } catch (ScriptErrorException e) {
+                return e.reply().value();
             } catch (IOException e) {
-                if (!(e instanceof NotSentException) && !classifier.isReadOnly()) {
-                    throw new IOException(name(command) + " is unconfirmed and was not repeated: " + e.getMessage(), e);
+                if (!(e instanceof NotSentException) && !call.isReadOnly()) {
+                    throw call.unconfirmed(e);
                 }
                 problem = e.getMessage();
                 cause = e;
             }
-            waits.sleep(Math.max(1, Math.min(delayNs, deadlineNs - waits.nowNs())));
-            checkOpen.run();
-            if (waits.nowNs() - deadlineNs >= 0) {
-                throw new ClusterjarException(
-                        "Timed out after " + Durations.format(options.timeout()) + " retrying " + name(command)
-                                + ", which has changed nothing: " + problem,
-                        cause);
+            if (!awaitRetry(attempt, deadlineNs)) {
+                throw call.timedOut(options, problem, cause);
             }
-            delayNs = Math.min(2 * delayNs, MAX_DELAY_NS);
         }
     }
 
-    private byte[][] withEvent(byte[][] command, CallOptions options) {
-        if (classifier.slotOf(command) == SlotMap.NO_SLOT) {
-            throw new IllegalArgumentException(
-                    "words[0]=" + name(command) + " has no key here, and an event is stored beside the first key");
-        }
-        byte[][] request = new byte[command.length + 2][];
-        request[0] = Bytes.latin1(EventKeys.COMMAND);
-        request[1] = Objects.requireNonNull(options.event()).get();
-        System.arraycopy(command, 0, request, 2, command.length);
-        return request;
+    /** Waits after a failed attempt. Returns false if no time is left for another. */
+    boolean awaitRetry(int attempt, long deadlineNs) throws InterruptedException {
+        long delayNs = Math.min(FIRST_DELAY_NS << Math.min(attempt, MAX_DOUBLINGS), MAX_DELAY_NS);
+        waits.sleep(Math.max(1, Math.min(delayNs, deadlineNs - waits.nowNs())));
+        checkOpen();
+        return waits.nowNs() - deadlineNs < 0;
     }
 
-    private void requireSupported(byte[][] command) {
-        String advice =
-                switch (classifier.classify(command)) {
-                    case NONE -> null;
-                    case PINS, UNPINS -> "Use eval(..) for atomic changes";
-                    case DEPENDS_ON_WRITES -> "Use waitingForReplicas(..) or waitingForFsync()";
-                    case CHANGES_STATE, SETS_METADATA, STREAMS -> "Connect a network client to port()";
-                };
-        if (advice != null) {
-            throw new IllegalArgumentException("words[0]=" + name(command)
-                    + " needs its own connection, which EdgeClient does not have. " + advice);
-        }
+    void checkOpen() {
+        checkOpen.run();
+    }
+
+    /** Returns the node that serves a slot in this machine's view, so that a batch needs no redirect at first. */
+    Target ownerOf(int slot, int attempt) {
+        Target first = firstTarget(slot, attempt);
+        Address owner = nodes.isClustered() && attempt == 0 ? nodes.ownerOf(slot) : null;
+        return owner == null || nodes.masterOf(slot) != null
+                ? first
+                : connections.nodeAt(owner.host(), owner.port(), first);
     }
 
     private Target firstTarget(int slot, int attempt) {
@@ -141,14 +134,6 @@ final class Session {
         }
         List<Target> seeds = connections.seeds();
         return seeds.isEmpty() ? nodes.first() : seeds.get(attempt % seeds.size());
-    }
-
-    static boolean isTransient(Reply reply) {
-        return reply.isError() && TRANSIENT_ERRORS.stream().anyMatch(reply.text()::startsWith);
-    }
-
-    static String name(byte[][] command) {
-        return Bytes.text(command[0]);
     }
 
     void close() {

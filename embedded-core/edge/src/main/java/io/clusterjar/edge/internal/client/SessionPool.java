@@ -9,6 +9,7 @@ import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.Launcher;
 import io.clusterjar.internal.launch.RequestClassifier;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -67,14 +68,30 @@ public final class SessionPool implements AutoCloseable {
      * @throws ClusterjarException if the command has changed nothing
      */
     public RespValue execute(byte[][] command, CallOptions options) throws IOException {
+        return run(command, options, (session, limit) -> session.execute(command, options, limit));
+    }
+
+    /**
+     * Executes at least one command, and returns an outcome for each.
+     *
+     * @throws ClusterjarException if no command was sent
+     */
+    public List<Outcome> executeAll(List<byte[][]> commands, CallOptions options) throws IOException {
+        return run(commands.get(0), options, (session, limit) -> session.executeAll(commands, options, limit));
+    }
+
+    private interface Work<T> {
+        T run(Session session, Duration limit) throws IOException, InterruptedException;
+    }
+
+    private <T> T run(byte[][] command, CallOptions options, Work<T> work) throws IOException {
         if (options.event() != null) {
             hasSentEvents = true;
         }
         try {
-            return firstPermit.tryAcquire() ? executeInFirst(command, options) : executeInOther(command, options);
+            return firstPermit.tryAcquire() ? runInFirst(options, work) : runInOther(command, options, work);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterjarException(Session.name(command) + " was interrupted, and has changed nothing", e);
+            throw Call.interrupted(command, e);
         } catch (LinkageError e) {
             onUnusableClass.accept(e);
             throw e;
@@ -86,10 +103,10 @@ public final class SessionPool implements AutoCloseable {
         return hasSentEvents;
     }
 
-    private RespValue executeInFirst(byte[][] command, CallOptions options) throws IOException, InterruptedException {
+    private <T> T runInFirst(CallOptions options, Work<T> work) throws IOException, InterruptedException {
         try {
             checkOpen();
-            return first.execute(command, options, options.timeout());
+            return work.run(first, options.timeout());
         } finally {
             firstPermit.release();
             if (closed) {
@@ -98,12 +115,13 @@ public final class SessionPool implements AutoCloseable {
         }
     }
 
-    private RespValue executeInOther(byte[][] command, CallOptions options) throws IOException, InterruptedException {
+    private <T> T runInOther(byte[][] command, CallOptions options, Work<T> work)
+            throws IOException, InterruptedException {
         checkOpen();
         long startNs = waits.nowNs();
         if (!waits.acquire(otherPermits, options.timeout().toNanos())) {
             throw new ClusterjarException("Timed out after " + Durations.format(options.timeout()) + " before sending "
-                    + Session.name(command) + ", because " + MAX_SESSIONS + " commands are in progress");
+                    + Call.nameOf(command) + ", because " + MAX_SESSIONS + " commands are in progress");
         }
         Session session = takeIdle();
         try {
@@ -111,7 +129,7 @@ public final class SessionPool implements AutoCloseable {
             if (session == null) {
                 session = newSession();
             }
-            return session.execute(command, options, options.timeout().minusNanos(waits.nowNs() - startNs));
+            return work.run(session, options.timeout().minusNanos(waits.nowNs() - startNs));
         } finally {
             if (session != null) {
                 synchronized (idle) {
