@@ -31,7 +31,8 @@ record BenchmarkOptions(
             Usage: java -cp clusterjar-samples.jar io.clusterjar.samples.bench.Benchmarks [OPTION]... [SECTION]...
 
             Sections (default: all): cold, warm, clock, reshard, sweep, cpu, eval, script, memory, throughput, data,
-            jvm, virtual, gossip, application, chronicle, edge, site, quorum, tls, search, indexing, vectorset
+            jvm, virtual, gossip, application, chronicle, edge, durable, site, quorum, tls, search, indexing,
+            vectorset
 
               --baseline JARS       In the sections up to memory, also measure another clusterjar version, given as a
                                     class path of its own jars
@@ -62,6 +63,7 @@ record BenchmarkOptions(
         APPLICATION,
         CHRONICLE,
         EDGE,
+        DURABLE,
         SITE,
         QUORUM,
         TLS,

@@ -143,6 +143,7 @@ public final class Benchmarks {
             case APPLICATION -> new ScenarioSections(jvms, options.sizes()).writeApplications(report);
             case CHRONICLE -> new ScenarioSections(jvms, options.sizes()).writeChronicle(report);
             case EDGE -> new EdgeSection(jvms, options.sizes()).write(report);
+            case DURABLE -> new DurableSection(jvms, options.sizes()).write(report);
             case SITE -> new SiteSection(jvms, options.sizes()).write(report);
             case QUORUM -> new QuorumSection(jvms, options.sizes()).write(report);
             case TLS -> new QuorumSection(jvms, options.sizes()).writeTls(report);

@@ -13,12 +13,9 @@ import redis.clients.jedis.Jedis;
 /** An edge application in a child JVM, run by {@link EdgeSection}. */
 final class EdgeScenario {
     static final String READ = "`GET`";
-    static final String WRITE = "Durable `SET`";
-    static final String CONCURRENT_WRITE = "Durable `SET`, 8 threads";
     static final String EMBEDDED = " embedded";
     static final String SIDECAR = " sidecar";
 
-    private static final int THREADS = 8;
     private static final int KEYS = 1000;
     private static final String VALUE = "x".repeat(100);
     private static final long BLOCK_NS = 200_000_000;
@@ -28,9 +25,7 @@ final class EdgeScenario {
 
     /** {@code serve DIRECTORY PORT} runs until input ends. {@code latency DIRECTORY SIDECAR_PORT BLOCKS} reports. */
     public static void main(String[] args) throws Exception {
-        var builder = EdgeRedis.builder(Path.of(args[1]))
-                .config("appendfsync", "always")
-                .config("auto-aof-rewrite-percentage", "0");
+        var builder = EdgeRedis.builder(Path.of(args[1])).config("auto-aof-rewrite-percentage", "0");
         int port = Integer.parseInt(args[2]);
         if (args[0].equals("serve")) {
             try (EdgeRedis edge = builder.port(port).start()) {
@@ -45,27 +40,12 @@ final class EdgeScenario {
 
     private static void measure(EdgeRedis edge, int sidecarPort, int blocks)
             throws InterruptedException, ExecutionException {
-        List<Jedis> sidecar = new ArrayList<>();
-        try {
-            for (int i = 0; i < THREADS; i++) {
-                sidecar.add(RedisProcesses.connect(sidecarPort));
-            }
+        try (Jedis sidecar = RedisProcesses.connect(sidecarPort)) {
             for (int i = 0; i < KEYS; i++) {
                 edge.client().set(key(i), VALUE);
-                sidecar.get(0).set(key(i), VALUE);
+                sidecar.set(key(i), VALUE);
             }
-            compare(
-                    READ,
-                    1,
-                    blocks,
-                    i -> require(edge.client().get(key(i))),
-                    i -> require(sidecar.get(0).get(key(i))));
-            IntConsumer embeddedWrite = i -> edge.client().set(key(i), VALUE);
-            compare(WRITE, 1, blocks, embeddedWrite, i -> sidecar.get(0).set(key(i), VALUE));
-            compare(CONCURRENT_WRITE, THREADS, blocks, embeddedWrite, i -> sidecar.get(i % THREADS)
-                    .set(key(i), VALUE));
-        } finally {
-            sidecar.forEach(Jedis::close);
+            compare(READ, blocks, i -> require(edge.client().get(key(i))), i -> require(sidecar.get(key(i))));
         }
     }
 
@@ -80,20 +60,20 @@ final class EdgeScenario {
     }
 
     /** Alternates between the servers, so that both meet the same state of the disk and of the machine. */
-    static void compare(String name, int threads, int blocks, IntConsumer embedded, IntConsumer sidecar)
+    static void compare(String name, int blocks, IntConsumer embedded, IntConsumer sidecar)
             throws InterruptedException, ExecutionException {
         Samples embeddedUs = new Samples();
         Samples sidecarUs = new Samples();
         for (int block = 0; block < WARM_UP_BLOCKS + blocks; block++) {
-            embeddedUs.add(meanUs(threads, embedded));
-            sidecarUs.add(meanUs(threads, sidecar));
+            embeddedUs.add(meanUs(1, embedded));
+            sidecarUs.add(meanUs(1, sidecar));
         }
         ChildJvms.report(name + EMBEDDED, embeddedUs.medianAfter(WARM_UP_BLOCKS));
         ChildJvms.report(name + SIDECAR, sidecarUs.medianAfter(WARM_UP_BLOCKS));
     }
 
     /** Runs one block. Each thread passes the numbers that equal its index modulo {@code threads}. */
-    private static double meanUs(int threads, IntConsumer request) throws InterruptedException, ExecutionException {
+    static double meanUs(int threads, IntConsumer request) throws InterruptedException, ExecutionException {
         long startNs = System.nanoTime();
         List<FutureTask<Integer>> tasks = new ArrayList<>();
         for (int thread = 0; thread < threads; thread++) {

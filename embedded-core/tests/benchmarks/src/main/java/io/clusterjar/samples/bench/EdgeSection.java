@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
 
-/** Measures an edge application beside a Redis sidecar with the same fsync policy. */
+/** Measures an edge application beside a Redis sidecar that also fsyncs before it replies. */
 final class EdgeSection {
     private static final int MAX_RECOVERIES = 3;
     private static final double MIB = 1 << 20;
@@ -42,8 +42,9 @@ final class EdgeSection {
             return;
         }
         report.paragraph("""
-                `EdgeRedis` with its in-process client, beside a sidecar that Jedis reaches over loopback TCP. Both use
-                `appendfsync always` on one disk. A latency is the median of the means of alternating blocks. A recovery
+                `EdgeRedis` with its in-process client, beside a sidecar with `appendfsync always` that Jedis reaches
+                over loopback TCP. Both use one disk, and rewrite the AOF only on request. A latency is the median of
+                the means of alternating blocks. A recovery
                 follows `kill -9` with %s string keys, and lasts from the launch of the process to the first reply. The
                 idle figures are taken with those keys after a limited wait for the JIT, and include the whole JVM.
                 """.formatted(Report.count(sizes.keys())));
@@ -66,7 +67,6 @@ final class EdgeSection {
         report.table(rows);
         String keys = Report.count(sizes.keys()) + " keys";
         highlight(report, EdgeScenario.READ, "in-process `GET`");
-        highlight(report, EdgeScenario.CONCURRENT_WRITE, "durable `SET`, 8 threads");
         highlight(report, START, "start of the process");
         highlight(report, RECOVERY, "recovery of " + keys);
         highlight(report, MEMORY, "resident memory with " + keys);
@@ -91,13 +91,11 @@ final class EdgeSection {
                     jvms.newDirectory(),
                     sidecar.restart(),
                     sizes.rounds());
-            for (String name : List.of(EdgeScenario.READ, EdgeScenario.WRITE, EdgeScenario.CONCURRENT_WRITE)) {
-                add(
-                        name,
-                        "%.1f µs",
-                        outcome.figure(name + EdgeScenario.EMBEDDED),
-                        outcome.figure(name + EdgeScenario.SIDECAR));
-            }
+            add(
+                    EdgeScenario.READ,
+                    "%.1f µs",
+                    outcome.figure(EdgeScenario.READ + EdgeScenario.EMBEDDED),
+                    outcome.figure(EdgeScenario.READ + EdgeScenario.SIDECAR));
         }
     }
 

@@ -64,8 +64,8 @@ final class QuorumSection {
             return;
         }
         report.paragraph("""
-                Three machines with `replicas(2)` and `confirmReplies(true)` beside three etcd members, all on one host
-                and one disk, and otherwise with their defaults. Each client is a thread with blocking connections:
+                Three machines beside three etcd members, all with their defaults, on one host
+                and one disk. Each client is a thread with blocking connections:
                 Jedis to the three masters, or gRPC to etcd's leader. It picks one of 30 keys with values of 100 bytes.
                 The stores take turns after a warm-up, and each figure is a median. An outage lasts from `kill -9` of a
                 key's master, or of etcd's leader, until a client has written that key through another member.

@@ -1,6 +1,5 @@
 package io.clusterjar.samples.bench;
 
-import io.clusterjar.edge.EdgeClient;
 import io.clusterjar.edge.EdgeRedis;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +12,7 @@ import redis.clients.jedis.util.KeyValue;
 /** One machine of a site in a child JVM, run by {@link SiteSection} and {@link SiteStore}. */
 final class SiteScenario {
     static final String CONFIRMED_WRITE = "Confirmed `SET`";
+    /** The default for three machines. */
     static final int REPLICAS = 2;
 
     /** Waits until the health has no reasons. */
@@ -31,17 +31,13 @@ final class SiteScenario {
 
     private SiteScenario() {}
 
-    /** {@code DIRECTORY PORT PEERS CONFIRM_REPLIES [TLS_DIRECTORY]} runs until the input ends. */
+    /** {@code DIRECTORY PORT PEERS [TLS_DIRECTORY]} runs until the input ends. */
     public static void main(String[] args) throws Exception {
-        boolean confirmReplies = Boolean.parseBoolean(args[3]);
         var builder = EdgeRedis.builder(Path.of(args[0]))
                 .port(Integer.parseInt(args[1]))
-                .peers(args[2].split(",", -1))
-                .replicas(REPLICAS)
-                .confirmReplies(confirmReplies)
-                .config("appendfsync", confirmReplies ? "everysec" : "always");
-        if (args.length > 4) {
-            builder = builder.tls(Path.of(args[4]));
+                .peers(args[2].split(",", -1));
+        if (args.length > 3) {
+            builder = builder.tls(Path.of(args[3]));
         }
         try (EdgeRedis edge = builder.start()) {
             EdgeProcess.serve(edge.port(), words -> {
@@ -67,9 +63,8 @@ final class SiteScenario {
 
     private static void write(EdgeRedis edge, int realPort, int blocks)
             throws InterruptedException, ExecutionException {
-        EdgeClient confirming = edge.client().waitingForMajority();
         try (Jedis real = RedisProcesses.connect(realPort)) {
-            EdgeScenario.compare(CONFIRMED_WRITE, 1, blocks, i -> confirming.set(KEY, VALUE), i -> confirm(real));
+            EdgeScenario.compare(CONFIRMED_WRITE, blocks, i -> edge.client().set(KEY, VALUE), i -> confirm(real));
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import redis.clients.jedis.Jedis;
 
-/** Measures a site of three machines beside a real cluster with the same topology, node timeout and fsync policy. */
+/** Measures a site of three machines beside a real cluster with the same topology and node timeout. */
 final class SiteSection {
     private static final int MACHINES = 3;
     private static final int NODES_PER_MACHINE = 1 + SiteScenario.REPLICAS;
@@ -48,11 +48,11 @@ final class SiteSection {
             return;
         }
         report.paragraph("""
-                Three machines with `replicas(2)` beside nine real servers, all on one host and one disk, with one key,
-                a node timeout of 5 s and `appendfsync always`. A real machine is a master and one replica of each other
-                master. The idle figures are those of one machine after a limited wait for the JIT, and the traffic is
-                its TCP payload to the others. A confirmed `SET` uses `waitingForMajority()` on the master's machine, or
-                is pipelined with `WAITAOF 1 1`. The fourth machine is running when `addMachine` begins. For the real
+                Three machines with their defaults beside nine real servers with `appendfsync always`, all on one host
+                and one disk, with one key and a node timeout of 5 s. A real machine is a master and one replica of each
+                other master. The idle figures are those of one machine after a limited wait for the JIT, and the
+                traffic is its TCP payload to the others. A confirmed `SET` uses `edge.client()` on the master's machine,
+                or is pipelined with `WAITAOF 1 1`. The fourth machine is running when `addMachine` begins. For the real
                 servers, `redis-cli --cluster` adds a master and two replicas and rebalances, but moves no replica.
                 """);
         rows.add(List.of("Measurement", "clusterjar", Servers.nameOf(Servers.REDIS), "Ratio"));
@@ -90,7 +90,7 @@ final class SiteSection {
         for (int port : machinePorts.subList(first, first + count)) {
             Path home = jvms.newDirectory();
             machines.add(new EdgeProcess(
-                    jvms.command(classPath, List.of(), SiteScenario.class, home.resolve("data"), port, peers, false),
+                    jvms.command(classPath, List.of(), SiteScenario.class, home.resolve("data"), port, peers),
                     home.resolve("log")));
         }
         for (EdgeProcess machine : machines.subList(first, first + count)) {

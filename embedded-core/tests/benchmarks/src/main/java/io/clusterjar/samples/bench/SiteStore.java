@@ -16,7 +16,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
 import redis.clients.jedis.util.IOUtils;
 
-/** Three machines with {@code replicas(2)}, {@code confirmReplies(true)} and otherwise their default settings. */
+/** Three machines with their default settings. */
 final class SiteStore implements ReplicatedStore {
     private final ChildJvms jvms;
     private final Path directory;
@@ -40,8 +40,7 @@ final class SiteStore implements ReplicatedStore {
                 SiteScenario.class,
                 directory.resolve("m" + member),
                 ports.get(member),
-                peers,
-                true);
+                peers);
         Path tls = transport.tlsDirectory();
         if (tls != null) {
             command = ChildJvms.concat(command, List.of(tls.toString()));
