@@ -191,7 +191,7 @@ class EdgeHealthTest {
     void shouldBeLiveButNotReadyWhileTheAofCannotBeWritten() throws Exception {
         try (EdgeRedis edge = builder().config("appendfsync", "everysec").start()) {
             Fault full = nodeOf(edge).disk().full();
-            nodeOf(edge).execute("SET", "a", "1");
+            assertThatThrownBy(() -> edge.client().set("a", "1")).hasMessageStartingWith("MISCONF");
 
             assertThat(events.next(DISK_FAILED).message()).isEqualTo("cannot write the AOF: No space left on device");
             assertThat(edge.health()).hasToString("not ready: node-1: cannot write the AOF: No space left on device");

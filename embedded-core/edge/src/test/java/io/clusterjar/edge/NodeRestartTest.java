@@ -25,7 +25,11 @@ class NodeRestartTest {
 
     @BeforeEach
     void start() {
-        edge = EdgeRedis.builder(directory).config("appendfsync", "always").start();
+        // A machine that confirms its replies does not stop when its disk is full.
+        edge = EdgeRedis.builder(directory)
+                .confirmReplies(false)
+                .config("appendfsync", "always")
+                .start();
         machine = edge.machine();
         node = machine.nodes().get(0);
         edge.client().set("acknowledged", "1");

@@ -10,24 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** Appends to a real file. */
 final class FileAppender implements Disk.Appender {
     private final String name;
-    private final Path path;
-    private final FilePlatform platform;
     private final RandomAccessFile file;
 
-    /** A second descriptor, on systems where syncing {@link #file} does not flush the drive. */
-    private final @Nullable AsynchronousFileChannel driveSync;
+    /** A second descriptor, on systems where syncing {@link #file} does not flush the drive, or is slower. */
+    private final @Nullable AsynchronousFileChannel syncChannel;
 
-    /** A second descriptor for {@code fdatasync}, once the file has padding. Any thread can sync. */
-    private volatile @Nullable AsynchronousFileChannel dataSync;
+    /** True if a sync leaves out the time of the last change, like the {@code fdatasync} of Redis. */
+    private final boolean syncsDataOnly;
 
     /** Opens {@code path} for writing at its start, creating it if necessary. */
     FileAppender(String name, Path path, FilePlatform platform) throws IOException {
         this.name = name;
-        this.path = path;
-        this.platform = platform;
+        syncsDataOnly = platform.syncFlushesDrive() && platform.hasDataSync();
         file = new RandomAccessFile(path.toFile(), "rw");
         try {
-            driveSync = platform.syncFlushesDrive() ? null : platform.openForSync(path);
+            syncChannel = syncsDataOnly || !platform.syncFlushesDrive() ? platform.openForSync(path) : null;
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
@@ -48,9 +45,6 @@ final class FileAppender implements Disk.Appender {
     @Override
     public void preallocate(long endBytes, byte[] pattern) {
         try {
-            if (dataSync == null && driveSync == null && platform.hasDataSync()) {
-                dataSync = platform.openForSync(path);
-            }
             long position = file.getFilePointer();
             try {
                 pad(file.length(), endBytes, pattern);
@@ -79,14 +73,11 @@ final class FileAppender implements Disk.Appender {
 
     @Override
     public void sync() {
-        AsynchronousFileChannel dataOnly = dataSync;
         try {
-            if (dataOnly != null) {
-                dataOnly.force(false); // an fsync would also commit the time of the last change
-            } else if (driveSync == null) {
+            if (syncChannel == null) {
                 file.getFD().sync();
             } else {
-                driveSync.force(true);
+                syncChannel.force(!syncsDataOnly);
             }
         } catch (IOException e) {
             throw FileDisk.failed("syncing", name, e);
@@ -119,9 +110,8 @@ final class FileAppender implements Disk.Appender {
         try {
             FileDisk.close(file, name);
         } finally {
-            AsynchronousFileChannel second = driveSync != null ? driveSync : dataSync;
-            if (second != null) {
-                FileDisk.close(second, name);
+            if (syncChannel != null) {
+                FileDisk.close(syncChannel, name);
             }
         }
     }

@@ -121,7 +121,8 @@ class AdministrationTest {
     @Test
     void shouldLetAMonitoringUserOnlyRead() {
         List<List<String>> changes = new ArrayList<>(List.of(AdminGuard.DRIVE));
-        EnumSet.complementOf(EnumSet.of(SiteRequest.STATUS, SiteRequest.EVENTS, SiteRequest.CONFIRM))
+        EnumSet.complementOf(
+                        EnumSet.of(SiteRequest.STATUS, SiteRequest.EVENTS, SiteRequest.CONFIRM, SiteRequest.OUTCOME))
                 .forEach(request -> changes.add(request.command(1)));
         EnumSet.allOf(SlotRequest.class).forEach(request -> changes.add(request.command(1)));
         EnumSet.allOf(TransferRequest.class)
