@@ -62,6 +62,14 @@ class EdgeClientBatchTest {
     }
 
     @Test
+    void shouldRunTheExampleOfTheManual() {
+        List<Result> results = client.executeAll(List.of(List.of("SET", "a", "1"), List.of("INCR", "b")));
+        Object count = results.get(1).value(); // throws if INCR has failed
+
+        assertThat(count).isEqualTo(1L);
+    }
+
+    @Test
     void shouldSendNothingWhenACommandIsUnsupported() {
         assertThatThrownBy(() -> run(client, "SET a 1", "MULTI")).isInstanceOf(IllegalArgumentException.class);
 
