@@ -125,6 +125,22 @@ class StoredEdgeDataTest {
         }
     }
 
+    @Test
+    void shouldSendTheKeptEventsAgainWhenTheCentralServerIsEmpty() throws Exception {
+        EdgeRedisBuilder builder = extractMachine(EdgeFixture.OUTBOX);
+        boolean keepsEvents = Files.exists(directory.resolve(EdgeFixture.MACHINE_DIRECTORY + "/outbox/delivered"));
+
+        try (EmbeddedRedis central = EmbeddedRedis.builder().start();
+                EdgeRedis edge =
+                        builder.outbox(EdgeFixture.upstream(central), STREAM).start()) {
+            assertThat(edge.outbox().awaitDelivery(PATIENCE)).isTrue();
+            assertThat(received(central))
+                    .containsExactlyElementsOf(IntStream.range(keepsEvents ? 0 : CONFIRMED_EVENTS, EVENTS)
+                            .mapToObj(n -> List.of("n", Integer.toString(n)))
+                            .toList());
+        }
+    }
+
     private EdgeRedisBuilder extractMachine(EdgeFixture fixture) throws IOException {
         Archives.extract(fixture.archive(release, ending), directory);
         return fixture.machine(directory);
