@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The padding after the last batch of the open AOF file, on a node that confirms its replies. Later batches overwrite
- * it. Most fsyncs thus change no metadata, and a full disk is noticed before a write runs. Confined to the node's
- * thread.
+ * it. Most fsyncs thus change no metadata, and a full disk is noticed before a write runs. Large writes get no padding
+ * while the disk has ample space. Confined to the node's thread.
  *
  * <p>The padding consists of annotations, so Redis skips it. Its lines end at multiples of {@link #LINE_BYTES}, and no
  * batch ends directly before their CR or LF:
@@ -23,6 +23,13 @@ final class AofReserve {
     private static final int HEADROOM_BYTES = 64 * 1024;
 
     private static final long CHUNK_BYTES = 256 * 1024;
+
+    /** From this size of an fsync, writing the bytes twice costs more than committing the length of the file. */
+    private static final long LARGE_SYNC_BYTES = 48 * 1024;
+
+    /** The interval at which the free space is checked while there is no padding. */
+    private static final long UNPADDED_BYTES = 4 * 1024 * 1024;
+
     private static final long RETRY_MS = 1000;
 
     /** Redis reads annotations of up to 1,023 bytes. */
@@ -31,10 +38,16 @@ final class AofReserve {
     private final byte[] lines = new byte[HEADROOM_BYTES];
     private final Timers timers;
     private final AofErrors errors;
+    private final Disk disk;
     private long endBytes;
+    private boolean padded;
+    /** A moving average. */
+    private long syncBytes;
+
     private Timers.@Nullable Timer retry;
 
-    AofReserve(NodeEnvironment env, AofErrors errors) {
+    AofReserve(NodeEnvironment env, Disk disk, AofErrors errors) {
+        this.disk = disk;
         timers = env.timers();
         this.errors = errors;
         for (int i = 0; i < lines.length; i++) {
@@ -56,17 +69,31 @@ final class AofReserve {
         if (failed ? retry != null : lengthBytes + HEADROOM_BYTES <= endBytes) {
             return;
         }
+        long unpaddedEnd = lengthBytes + UNPADDED_BYTES;
+        if (!failed
+                && syncBytes >= LARGE_SYNC_BYTES
+                && disk.volume().missingBytes(unpaddedEnd - file.lengthBytes()) == 0) {
+            endBytes = unpaddedEnd;
+            padded = false;
+            return;
+        }
         // A retry asks for more, so that health does not change with each write.
         long end = (lengthBytes + HEADROOM_BYTES + (failed ? 2 : 1) * CHUNK_BYTES) / LINE_BYTES * LINE_BYTES;
         try {
             file.preallocate(end, lines);
             endBytes = end;
+            padded = true;
             errors.setReserveError(null);
         } catch (UncheckedIOException e) {
             errors.warn("Cannot extend the AOF file: " + Disk.reason(e));
             errors.setReserveError(Disk.reason(e));
             retry = timers.after(RETRY_MS, () -> retry = null); // the end of that iteration retries
         }
+    }
+
+    void onSync(long lengthBytes) {
+        syncBytes += (Math.min(lengthBytes, CHUNK_BYTES) - syncBytes) / 4;
+        endBytes = padded || syncBytes >= LARGE_SYNC_BYTES ? endBytes : 0;
     }
 
     /** Forgets the padding of a file that has been truncated or replaced. */

@@ -117,7 +117,7 @@ final class AofWriter implements ConfigListener {
         this.clients = clients;
         this.config = env.config();
         this.errors = errors;
-        reserve = config.confirmsReplies() ? new AofReserve(env, errors) : null;
+        reserve = config.confirmsReplies() ? new AofReserve(env, disk, errors) : null;
         encoder = new AofBuffer(env.clock(), config);
         buffer = encoder.buffer();
         this.inMemory = disk.isInMemory() && config.simulatedDisk() == null;
@@ -671,6 +671,9 @@ final class AofWriter implements ConfigListener {
     }
 
     private void markFsynced(long bytes, long upTo) {
+        if (reserve != null && bytes > fsyncedBytes) {
+            reserve.onSync(bytes - fsyncedBytes);
+        }
         fsyncedBytes = Math.max(fsyncedBytes, bytes);
         if (errors.hasFsyncError()) {
             errors.setFsyncError(null);
