@@ -56,7 +56,10 @@ final class EdgeCommand {
                         .start();
                 Monitor monitor = new Monitor(name, List.of());
                 OutboxService outbox = OutboxService.onSharedNode(
-                        EdgeHandles.deployment(box).node(0), settings(server, name), monitor)) {
+                        EdgeHandles.deployment(box).node(0),
+                        directory.resolve("outbox"),
+                        settings(server, name),
+                        monitor)) {
             Thread closer = new Thread(() -> stop(box, outbox, out), "clusterjar-shutdown");
             Runtime.getRuntime().addShutdownHook(closer);
             out.printf("""

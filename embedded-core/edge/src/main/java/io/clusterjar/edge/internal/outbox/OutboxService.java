@@ -145,7 +145,7 @@ public final class OutboxService implements AutoCloseable {
 
     /**
      * Starts an outbox on a node whose own clients queue events with {@code XADD events}. The limits do not apply to
-     * them. The node needs {@code appendfsync always}, and the caller closes it after the outbox.
+     * them. The node must fsync before it replies, and the caller closes it after the outbox.
      *
      * @param directory the place of the delivered events
      */
