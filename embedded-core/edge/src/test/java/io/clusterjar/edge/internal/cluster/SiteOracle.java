@@ -63,6 +63,9 @@ final class SiteOracle {
     private final BitSet halfAlive = new BitSet();
     private boolean rearranged;
 
+    /** True if the nodes confirm every reply, so that a shard without a majority owes no plain writes. */
+    boolean repliesAreConfirmed;
+
     SiteOracle(SimulatedSite site, Totals totals) {
         this.site = site;
         this.totals = totals;
@@ -194,7 +197,7 @@ final class SiteOracle {
                         2 * intact.stream().filter(other -> reaches(one, other)).count() > shard.copies.size());
         if (site.replicas() >= 2) {
             return hasMajority ? Service.CONFIRMED_WRITES : Service.NONE;
-        } else if (!survivesWithFewCopies()) {
+        } else if (!survivesWithFewCopies() || (repliesAreConfirmed && !hasMajority)) {
             return Service.NONE;
         }
         return hasMajority ? Service.CONFIRMED_WRITES : Service.PLAIN_WRITES;

@@ -95,6 +95,7 @@ final class SiteRun {
         site.driversBackOff = options.driversBackOff;
         random = site.random;
         oracle = new SiteOracle(site, totals);
+        oracle.repliesAreConfirmed = options.confirmsReplies;
         workload = new SiteWorkload(site, oracle);
         workload.queuesEvents = options.queuesEvents;
         workload.clients.repliesAreConfirmed = options.confirmsReplies;

@@ -22,7 +22,7 @@ class SiteSimulationTest {
     private static final SiteOracle.Totals TOTALS = new SiteOracle.Totals();
 
     static LongStream seeds() {
-        return Arrays.stream(System.getProperty(SEEDS, "0-10,560,677,11330,20782,30608,42297,200257")
+        return Arrays.stream(System.getProperty(SEEDS, "0-10,560,677,11330,20782,30608,42297,200257,300012")
                         .split(",", -1))
                 .map(range -> range.split("-", -1))
                 .flatMapToLong(
