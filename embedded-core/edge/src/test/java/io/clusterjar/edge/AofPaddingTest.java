@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,31 @@ class AofPaddingTest {
         }
         try (EdgeRedis edge = EdgeRedis.builder(killed).start()) {
             assertThat(edge.client().get("k")).isEqualTo("2");
+        }
+    }
+
+    /** A power cut can keep a later sector of a write without the first one. */
+    @Test
+    void shouldNotTakeAPartOfATornWriteForTheCommandsOfAnotherServer() throws IOException {
+        Path killed = killedDirectory();
+        StringBuilder file = new StringBuilder(read(killed));
+        String part = "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\n2\r\n";
+        file.replace(4096, 4096 + part.length(), part);
+        Files.writeString(killed.resolve(INCREMENT), file, StandardCharsets.ISO_8859_1);
+
+        try (EdgeRedis edge = EdgeRedis.builder(killed).start()) {
+            assertThat(edge.client().get("k")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void shouldPadOnlyWhileTheWritesAreSmall() throws IOException {
+        try (EdgeRedis edge = EdgeRedis.builder(directory).start()) {
+            IntStream.range(0, 8).forEach(i -> edge.client().set("k", "v".repeat(200_000)));
+            assertThat(read(directory)).endsWith("vvvv\r\n");
+
+            IntStream.range(0, 10).forEach(i -> edge.client().set("k", "v"));
+            assertThat(read(directory)).endsWith("####\r\n");
         }
     }
 

@@ -72,6 +72,7 @@ final class AofFileCheck implements AutoCloseable {
                 return true;
             } else if (!checkBatch()) {
                 synced = findsProofOfFsync();
+                foreign &= synced || !endsWithPadding(); // another server appends behind the padding
                 return true;
             }
         }
@@ -119,6 +120,16 @@ final class AofFileCheck implements AutoCloseable {
         boolean isAtLastByte = !fill(2) && end - at == 1 && base + at > start;
         padded = isAtLastByte && buffer[at] == '\n' && AofReserve.paddingAt(base + at) == '\n';
         fill(AofBatch.HEADER_BYTES);
+    }
+
+    /** Checks the last bytes of the file, which {@link #findsProofOfFsync} leaves in the buffer. */
+    private boolean endsWithPadding() {
+        for (int i = at; i < end; i++) {
+            if (buffer[i] != AofReserve.paddingAt(base + i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean findsProofOfFsync() {
