@@ -99,6 +99,16 @@ public final class RespWriter {
         }
     }
 
+    /** Discards everything, but keeps a buffer of up to {@code keptBytes} for the next use. */
+    public void clear(int keptBytes) {
+        if (buffer.length > keptBytes) {
+            truncate(0);
+        } else {
+            length = 0;
+            overflowed = false;
+        }
+    }
+
     /** Shrinks an empty buffer to its initial size. For idle connections. */
     public void shrink() {
         if (length == 0 && buffer.length > INITIAL_BYTES) {

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * retry. It exits after a failed fsync, because a second one can succeed without the data.
  */
 final class AofWriter implements ConfigListener {
+    /** The buffer that a confirming node keeps, because each round of large writes would grow it again. */
+    private static final int ROUND_BUFFER_BYTES = 1024 * 1024;
+
     private static final long SYNC_INTERVAL_MS = 1000;
     /** The longest time that {@code everysec} postpones a write while an fsync is in progress. */
     private static final long MAX_POSTPONED_MS = 2000;
@@ -518,7 +521,7 @@ final class AofWriter implements ConfigListener {
         }
         callListeners.notifyLatencyEvent("aof-write", env.clock().monotonicNs() - startNs);
         writtenBytes += length;
-        buffer.truncate(0);
+        buffer.clear(reserve != null ? ROUND_BUFFER_BYTES : Memory.SMALL_BYTES);
         if (errors.hasWriteError()) {
             errors.setWriteError(null);
         }

@@ -66,7 +66,7 @@ public final class Confirmations implements Replication.AckRequester {
         this.aof = aof;
         this.quorum = quorum;
         rounds = new Rounds(quorum, engine.env()::monotonicMs);
-        group = new GroupCommit(engine.env());
+        group = new GroupCommit(engine.env().clock()::monotonicNs, engine.env().timers());
         waiters = new Waiters(engine.blockedClients());
         Progress progress = new Progress(hasShard);
         replies = engine.env().config().confirmsReplies() ? new HeldReplies(engine, progress) : null;
@@ -148,9 +148,10 @@ public final class Confirmations implements Replication.AckRequester {
         lastBeforePause = beforePause ? rounds.next() - 1 : lastBeforePause;
     }
 
-    /** A write that waits for the round cannot join it, so a bulk load is not delayed. */
+    /** A write that waits for the round cannot join it. */
     private boolean awaitsClients() {
-        return replies != null && group.delays(writes.isEmpty() ? replies.count() : Integer.MAX_VALUE);
+        return replies != null
+                && group.delays(writes.isEmpty() ? replies.count() : Integer.MAX_VALUE, rounds.unconfirmedBytes());
     }
 
     /** Returns true while replies from before the last pause wait for their round. */
