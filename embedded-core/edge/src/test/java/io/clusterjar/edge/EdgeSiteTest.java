@@ -49,6 +49,20 @@ class EdgeSiteTest {
     }
 
     @Test
+    void shouldFailAtOnceWhenAReplyNeedsNodesThatTheCallerHasSuspended() {
+        try (EdgeSite site = EdgeSite.start(options())) {
+            EdgeClient client = site.machine(0).client();
+            client.set("stock", "7");
+
+            assertThat(site.deployment().queryAtomically(() -> client.execute("PING")))
+                    .isEqualTo("PONG");
+            assertThatThrownBy(() -> site.deployment().queryAtomically(() -> client.get("stock")))
+                    .hasMessageContaining("cannot wait inside a condition");
+            assertThat(client.get("stock")).isEqualTo("7");
+        }
+    }
+
+    @Test
     void shouldRefuseOptionsWithoutPeers() {
         assertThatThrownBy(() -> EdgeSite.start(EdgeRedis.builder(directory)))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -20,6 +20,9 @@ public final class InProcessLink {
     private final Runnable onChange;
     private final RespWriter requests = new RespWriter();
     private final Runnable delivery = this::deliver;
+    /** True if the node's loop cannot send the replies, because the caller has stopped it, as in a condition. */
+    private boolean endsIteration;
+
     private volatile boolean delivered;
     private volatile @Nullable Throwable failure;
 
@@ -53,6 +56,7 @@ public final class InProcessLink {
                 requests.bulk(word);
             }
         }
+        endsIteration = !launcher.runtime().canBlock();
         launcher.runtime().submit(host, delivery);
     }
 
@@ -62,6 +66,9 @@ public final class InProcessLink {
                 delivered = true;
                 launcher.lifecycle().callOnNode(node, () -> {
                     stream.send(requests);
+                    if (endsIteration) {
+                        node.running().endIteration();
+                    }
                     return null;
                 });
             }

@@ -22,10 +22,18 @@ final class LocalConnection implements NodeConnection {
     private final Waits waits;
     private final Semaphore events = new Semaphore(0);
     private final InProcessLink link;
+    /** False while a reply needs no signal, as that of most reads. */
+    private volatile boolean waiting;
 
     LocalConnection(Launcher launcher, Waits waits, Target.Local target) {
         this.waits = waits;
-        link = new InProcessLink(launcher, target.node(), events::release);
+        link = new InProcessLink(launcher, target.node(), this::onChange);
+    }
+
+    private void onChange() {
+        if (waiting) {
+            events.release();
+        }
     }
 
     @Override
@@ -35,7 +43,6 @@ final class LocalConnection implements NodeConnection {
 
     @Override
     public void send(List<byte[][]> commands) throws NotSentException {
-        events.drainPermits();
         try {
             link.send(commands);
         } catch (RuntimeClosedException e) {
@@ -54,6 +61,8 @@ final class LocalConnection implements NodeConnection {
     private RespValue await(Duration timeout) throws IOException {
         long endNs = waits.nowNs() + timeout.toNanos();
         boolean interrupted = false;
+        events.drainPermits();
+        waiting = true;
         try {
             while (true) {
                 boolean ended = link.hasEnded(); // read first: the last reply precedes the end
@@ -77,6 +86,7 @@ final class LocalConnection implements NodeConnection {
                 }
             }
         } finally {
+            waiting = false;
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

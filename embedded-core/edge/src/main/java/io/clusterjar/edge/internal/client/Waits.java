@@ -19,7 +19,7 @@ final class Waits {
         return realTime ? System.nanoTime() : runtime.time().nowNs();
     }
 
-    /** Takes a permit, or returns false after {@code limitNs}. */
+    /** Takes a permit, or returns false after {@code limitNs}. Throws if the caller has stopped the nodes. */
     boolean acquire(Semaphore permits, long limitNs) throws InterruptedException {
         if (permits.tryAcquire()) {
             return true;
@@ -27,7 +27,7 @@ final class Waits {
         if (limitNs <= 0) {
             return false;
         }
-        return realTime
+        return realTime && runtime.canBlock()
                 ? permits.tryAcquire(limitNs, TimeUnit.NANOSECONDS)
                 : runtime.await(() -> permits.availablePermits() > 0, Duration.ofNanos(limitNs), Duration.ZERO)
                         && permits.tryAcquire();
