@@ -24,7 +24,7 @@ class ReturningMachinesTest {
             Counters.KEYS.forEach(key -> site.machines.get(0).client().set(key, "old"));
             site.machines.remove(0).close();
             Counters.KEYS.forEach(key -> site.machines.get(0).client().set(key, "new"));
-            site.close();
+            site.machines.forEach(EdgeRedis::close);
             site.machines.clear();
             EdgeRedis alone = site.start(0);
             site.machines.add(alone);

@@ -348,7 +348,7 @@ class SplitSiteTest {
     }
 
     private List<Long> keyCountsOfOthers() {
-        return nodes(others).stream().map(node -> (long) node.keyCount()).toList();
+        return nodes(others).stream().map(ClusterNode::keyCount).toList();
     }
 
     private List<Integer> all() {
