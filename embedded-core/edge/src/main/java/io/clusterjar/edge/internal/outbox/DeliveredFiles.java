@@ -1,6 +1,7 @@
 package io.clusterjar.edge.internal.outbox;
 
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.disk.Volume;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliveredFiles implements AutoCloseable {
     private static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES;
+    private static final long MIN_FREE_BYTES = 16 << 20;
 
     record Entry(long unixMs, DeliveredBatch batch) {}
 
@@ -95,9 +97,10 @@ final class DeliveredFiles implements AutoCloseable {
         run(files -> files.delete(name));
     }
 
-    /** Returns true if the volume has less than its margin free. */
+    /** Returns true if less than {@link #MIN_FREE_BYTES} and less than a tenth of the volume is free. */
     boolean isShortOfSpace() {
-        return disk != null && disk.volume().missingBytes(0) > 0;
+        Volume volume = disk == null ? Volume.UNKNOWN : disk.volume();
+        return volume.missingBytes(0) > 0 && volume.freeBytes() < MIN_FREE_BYTES;
     }
 
     private byte[] encode(List<Entry> entries) {

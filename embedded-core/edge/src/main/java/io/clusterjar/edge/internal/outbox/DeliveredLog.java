@@ -38,6 +38,9 @@ public final class DeliveredLog implements AutoCloseable {
     /** A segment holds at most this fraction of the limit. */
     private static final int SEGMENTS = 64;
 
+    /** Deleting this little would not help a full disk. */
+    private static final long MIN_KEPT_BYTES = 1 << 20;
+
     private static final long MAX_SEGMENT_BYTES = 256 * 1024;
     private static final long MAX_SEGMENT_EVENTS = 4096;
     private static final long MAX_SEGMENT_MS = TimeUnit.MINUTES.toMillis(5);
@@ -232,7 +235,7 @@ public final class DeliveredLog implements AutoCloseable {
         load();
         deleteWhile(() -> events > limits.events() - queuedEvents
                 || bytes > limits.bytes() - queuedBytes
-                || files.isShortOfSpace());
+                || (bytes > MIN_KEPT_BYTES && files.isShortOfSpace()));
     }
 
     /** Deletes the events that are {@link #KEEP_MS} old, and forgets the senders without a batch in {@code senderMs}. */

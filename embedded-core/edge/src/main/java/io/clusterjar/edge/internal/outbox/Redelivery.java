@@ -211,7 +211,7 @@ final class Redelivery {
             lost.addAndGet(events);
             warnings.accept("The central server has lost at least " + events + " events that it had acknowledged, or"
                     + " their record was deleted. The outbox no longer has them. It keeps delivered events for two"
-                    + " hours, within outboxLimit(..)");
+                    + " hours, within outboxLimit(..) and while the disk has space");
         }
     }
 }
