@@ -112,7 +112,7 @@ class LinkedDirectoryTest {
     }
 
     private String damageAndRecover() throws IOException {
-        Files.write(directory.resolve(INCREMENT), new byte[0]);
+        Files.write(directory.resolve(AOF + "/appendonly.aof.1.base.rdb"), new byte[0]); // nothing precedes this damage
         try (ProtectedNode edge = start()) {
             assertThat(edge.node.execute("DBSIZE")).isEqualTo(0L);
             return edge.pollReport();
