@@ -161,6 +161,7 @@ class EdgeCommandTest {
                             .succeeds())
                     .startsWith("Every slot is served");
 
+            survivor.disconnect(); // the node has closed its connections
             assertThat(survivor.clusterNodes().lines())
                     .singleElement()
                     .asString()

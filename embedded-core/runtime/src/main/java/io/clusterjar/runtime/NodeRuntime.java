@@ -18,7 +18,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +53,7 @@ public abstract class NodeRuntime implements AutoCloseable {
     private final ListenerRegistry registry = new ListenerRegistry();
     private final PortAllocator ports = new PortAllocator(registry);
     private final Map<String, NodeHost> hosts = new LinkedHashMap<>();
-    /** Dead hosts that still have sockets. */
-    private final List<NodeHost> lingeringHosts = new ArrayList<>();
+    private final LingeringHosts lingeringHosts = new LingeringHosts();
 
     /** Guarded by this. Created on demand, so that a runtime without TLS loads no TLS class. */
     private @Nullable ContextCache tlsContexts;
@@ -419,14 +417,7 @@ public abstract class NodeRuntime implements AutoCloseable {
         synchronized (hosts) {
             if (hosts.remove(host.endpoint(), host)) {
                 host.loop().hosts.remove(host);
-                for (Iterator<NodeHost> dead = lingeringHosts.iterator(); dead.hasNext(); ) {
-                    if (!dead.next().hasLingeringSockets()) {
-                        dead.remove();
-                    }
-                }
-                if (host.hasLingeringSockets()) {
-                    lingeringHosts.add(host);
-                }
+                lingeringHosts.add(host);
             }
         }
     }
@@ -443,10 +434,7 @@ public abstract class NodeRuntime implements AutoCloseable {
         for (NodeHost host : new ArrayList<>(hosts.values())) {
             steps.run(host::shutdown);
         }
-        for (NodeHost host : lingeringHosts) {
-            steps.run(host::releaseSockets);
-        }
-        lingeringHosts.clear();
+        lingeringHosts.releaseSockets(steps);
         steps.rethrow();
     }
 

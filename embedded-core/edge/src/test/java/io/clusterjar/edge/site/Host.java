@@ -12,6 +12,7 @@ import io.clusterjar.testing.OtherJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,7 +76,8 @@ final class Host implements AutoCloseable {
                 .toList();
         for (Path aof : aofs) {
             byte[] content = Files.readAllBytes(aof);
-            content[content.length / 2] ^= 1;
+            int padding = new String(content, StandardCharsets.ISO_8859_1).indexOf("####");
+            content[(padding < 0 ? content.length : padding) / 2] ^= 1;
             Files.write(aof, content);
         }
         return aofs.size();

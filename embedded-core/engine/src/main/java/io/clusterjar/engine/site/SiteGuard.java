@@ -3,7 +3,6 @@ package io.clusterjar.engine.site;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.ClusterGuard;
 import io.clusterjar.engine.cluster.gossip.ClaimRules;
-import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
@@ -24,7 +23,6 @@ import io.clusterjar.engine.site.confirmation.Confirmations;
 import io.clusterjar.engine.site.election.Admission;
 import io.clusterjar.engine.site.election.ElectionHost;
 import io.clusterjar.engine.site.election.MasterFeed;
-import io.clusterjar.engine.site.election.Renaming;
 import io.clusterjar.engine.site.election.ReplicaHandshake;
 import io.clusterjar.engine.site.election.ServingCheck;
 import io.clusterjar.engine.site.election.StoredCopy;
@@ -46,7 +44,6 @@ import io.clusterjar.engine.site.slots.SlotOwner;
 import io.clusterjar.engine.site.slots.SlotRequest;
 import io.clusterjar.engine.site.slots.SlotRequests;
 import io.clusterjar.engine.site.slots.SlotStatus;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -72,6 +69,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     private final BooleanSupplier blocked;
     private final SlotOwner slots;
     private final SlotRequests slotRequests;
+    private final GossipRequests gossip;
     private final EventKeys events;
     private boolean started;
     /** True if a driver has found no better copy than this one, which has no position. */
@@ -107,6 +105,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         hold = election.hold();
         hold.begin();
         handshake = new ReplicaHandshake(engine, replication, aof, replica, host);
+        gossip = new GossipRequests(engine, cluster, master, stored);
         events = new EventKeys(engine, this::generation);
         slotRequests =
                 new SlotRequests(engine, cluster, replication, aof, disk, scripts, copy, master, slots, new SlotRole());
@@ -420,14 +419,10 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
                     throw new CommandError("ERR Cannot store the members in the AOF");
                 }
             }
-            case RAISE -> raiseEpoch(Long.parseLong(arguments.get(0)));
-            case REJOIN -> rejoin(arguments.get(0));
+            case RAISE -> gossip.raiseEpoch(Long.parseLong(arguments.get(0)));
+            case REJOIN -> gossip.rejoin(arguments.get(0));
             case RECONNECT -> replication.reconnect();
-            case RENAME ->
-                rename(
-                        call,
-                        new Renaming(arguments.get(0)),
-                        List.of(arguments.get(1).split(",", -1)));
+            case RENAME -> gossip.rename(call, arguments, this::startOver);
         }
         update(false);
         advance();
@@ -444,38 +439,5 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             return CopyStatus.State.SYNCING;
         }
         return replica.isIncomplete() ? CopyStatus.State.INCOMPLETE : CopyStatus.State.REPLICA;
-    }
-
-    private void rejoin(String masterId) {
-        KnownNode node = cluster.state().lookup(masterId);
-        if (node != null && node.isMaster() && myself().isReplica()) {
-            cluster.stateMachine().membership().replicate(node);
-            cluster.stateMachine().runDeferred(engine.env().steadyMs());
-        }
-    }
-
-    /** Closes all other connections, as a restart does, because a peer checks this node's ID only when it connects. */
-    private void rename(EngineCall call, Renaming renaming, List<String> staying) {
-        if (Renaming.of(cluster.id()).equals(renaming)) {
-            return;
-        } else if (!staying.contains(renaming.memberOf(cluster.id()))) {
-            throw new CommandError("ERR This node is not among those that stay");
-        }
-        List<Connection> others = new ArrayList<>(engine.connections().all());
-        others.remove(call.connection());
-        others.forEach(Connection::kill);
-        stored.rename(cluster, renaming, staying);
-        master.setLost(List.of());
-        startOver();
-    }
-
-    private void raiseEpoch(long above) {
-        ClusterState state = cluster.state();
-        if (master.isActive()) {
-            state.currentEpoch(Math.max(state.currentEpoch(), above));
-            state.bumpEpoch();
-            cluster.stateMachine().save(true);
-            cluster.broadcastPong();
-        }
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what a driver does into the events and the health of its machine. Used by the driver's thread. */
-final class ClusterReporter implements ClusterDriver.Listener {
+final class ClusterReporter implements DriverListener {
     static final String CONDITION = "cluster";
 
     private final Monitor monitor;
@@ -40,7 +40,7 @@ final class ClusterReporter implements ClusterDriver.Listener {
     public void onRemoved(String text) {
         String warning = OutboxCount.removalWarning(monitor.outboxCount().get());
         if (warning.isEmpty()) {
-            ClusterDriver.Listener.super.onRemoved(text);
+            DriverListener.super.onRemoved(text);
         } else {
             onState(ReasonCode.OUTBOX_UNDELIVERED.because(text + ". " + warning));
             onRedundancy(false, StopAdvice.unsafe(text + ". " + warning));

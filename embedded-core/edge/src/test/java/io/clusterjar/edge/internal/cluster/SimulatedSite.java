@@ -10,9 +10,7 @@ import io.clusterjar.EmbeddedClusterBuilder;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.access.Handles;
 import io.clusterjar.edge.EdgeHealth;
-import io.clusterjar.edge.internal.monitor.Impact;
 import io.clusterjar.edge.internal.monitor.Monitor;
-import io.clusterjar.edge.internal.monitor.Reason;
 import io.clusterjar.edge.internal.monitor.StopAdvice;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.site.request.SiteRequest;
@@ -28,7 +26,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -349,58 +346,8 @@ final class SimulatedSite implements AutoCloseable {
 
     private ClusterDriver driver(int machine, NodeAccess access) {
         ClusterReporter reporter = new ClusterReporter(monitors[machine]);
-        return new ClusterDriver(settings.get(machine), servers(machine), access, new ClusterDriver.Listener() {
-            private Reason last;
-
-            @Override
-            public void onStep(Server node, String text, boolean warning) {
-                note(node.name() + " " + text);
-            }
-
-            @Override
-            public void onState(Reason pending) {
-                if (!Objects.equals(pending, last)) {
-                    note("machine " + machine + ": " + Objects.toString(pending, ""));
-                }
-                last = pending;
-                reporter.onState(pending);
-            }
-
-            @Override
-            public void onUnserved(Reason problem) {
-                reporter.onUnserved(problem);
-            }
-
-            @Override
-            public void onRedundancy(boolean synced, StopAdvice advice) {
-                reporter.onRedundancy(synced, advice);
-            }
-
-            @Override
-            public void onUnconfirmed(Reason problem, Impact impact) {
-                reporter.onUnconfirmed(problem, impact);
-            }
-
-            @Override
-            public void onOutnumbered(Reason problem) {
-                reporter.onOutnumbered(problem);
-            }
-
-            @Override
-            public void onClocks(Reason problem) {
-                reporter.onClocks(problem);
-            }
-
-            @Override
-            public void onResize(Reason resize) {
-                reporter.onResize(resize);
-            }
-
-            @Override
-            public void onModules(Reason problem) {
-                reporter.onModules(problem);
-            }
-        });
+        return new ClusterDriver(
+                settings.get(machine), servers(machine), access, new NotingListener(machine, reporter, this::note));
     }
 
     private void waitWhileFrozen(int machine) {

@@ -9,8 +9,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,22 +197,6 @@ public final class ClusterState {
     public void resetIds(String id, String shardId) {
         rename(myself, id);
         myself.shardId(shardId);
-    }
-
-    /** Replaces the ID of every node, ends all handshakes and links, and drops the addresses of {@code givenUp}. */
-    public void renameAll(UnaryOperator<String> newId, Predicate<String> givenUp) {
-        for (KnownNode node : snapshot()) {
-            if (node.inHandshake()) {
-                remove(node);
-                continue;
-            }
-            node.closeLinks();
-            rename(node, newId.apply(node.id()));
-            if (givenUp.test(node.id())) {
-                node.clearAddress();
-            }
-        }
-        defer(ClusterTodo.SAVE | ClusterTodo.FSYNC | ClusterTodo.STATE);
     }
 
     // ---- slots

@@ -2,6 +2,7 @@ package io.clusterjar.engine.site.election;
 
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
+import io.clusterjar.engine.cluster.gossip.NodeRenamer;
 import io.clusterjar.engine.persistence.aof.AofStamp;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.port.disk.Disk;
@@ -78,8 +79,8 @@ public final class StoredCopy implements Copy.Storage, AofStamp.Source {
 
     /** Executes a renaming. {@code staying} has the new short IDs of the nodes that are not given up. */
     public void rename(ClusterAgent cluster, Renaming renaming, List<String> staying) {
-        cluster.state()
-                .renameAll(id -> renaming.idOf(id, staying.contains(renaming.memberOf(id))), Renaming::isGivenUp);
+        NodeRenamer.renameAll(
+                cluster.state(), id -> renaming.idOf(id, staying.contains(renaming.memberOf(id))), Renaming::isGivenUp);
         cluster.stateMachine().save(true);
         checked = null;
         renameMembers(cluster.state());
