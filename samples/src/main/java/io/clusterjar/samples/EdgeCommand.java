@@ -1,15 +1,15 @@
 package io.clusterjar.samples;
 
+import io.clusterjar.ChronicleStorage;
 import io.clusterjar.ClusterjarException;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.ServerVersion;
 import io.clusterjar.StartFailedException;
 import io.clusterjar.cli.support.UsageException;
 import io.clusterjar.edge.EdgeRedis;
-import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import io.clusterjar.edge.internal.monitor.Monitor;
-import io.clusterjar.edge.internal.options.EdgeHandles;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
 import java.io.PrintStream;
@@ -46,20 +46,16 @@ final class EdgeCommand {
             PrintStream out,
             CountDownLatch interrupted) {
         String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
-        try (EdgeRedis box = machine(directory, "box", version)
-                        .chronicle(100_000, 200)
-                        .shutdownHook(false) // it closes after the outbox
-                        .start();
-                EdgeRedis copy = machine(directory, "copy", version)
+        try (EmbeddedRedis box = startBox(directory, version);
+                EdgeRedis copy = EdgeRedis.builder(directory.resolve("copy"))
+                        .name("copy")
+                        .version(box.initialMaster().version())
                         .chronicle(1_000_000, 200)
                         .replicaOf(Upstream.at(server.getHost(), server.getPort()))
                         .start();
                 Monitor monitor = new Monitor(name, List.of());
                 OutboxService outbox = OutboxService.onSharedNode(
-                        EdgeHandles.deployment(box).node(0),
-                        directory.resolve("outbox"),
-                        settings(server, name),
-                        monitor)) {
+                        box.initialMaster(), directory.resolve("outbox"), settings(server, name), monitor)) {
             Thread closer = new Thread(() -> stop(box, outbox, out), "clusterjar-shutdown");
             Runtime.getRuntime().addShutdownHook(closer);
             out.printf("""
@@ -83,9 +79,14 @@ final class EdgeCommand {
         }
     }
 
-    private static EdgeRedisBuilder machine(Path directory, String name, @Nullable ServerVersion version) {
-        EdgeRedisBuilder builder = EdgeRedis.builder(directory.resolve(name)).name(name);
-        return version == null ? builder : builder.version(version);
+    private static EmbeddedRedis startBox(Path directory, @Nullable ServerVersion version) {
+        return (version == null
+                        ? EmbeddedRedis.builder()
+                        : EmbeddedRedis.builder().version(version))
+                .name("box")
+                .storage(ChronicleStorage.at(directory.resolve("box")).expecting(100_000, 200))
+                .config("appendfsync", "always")
+                .start();
     }
 
     private static OutboxSettings settings(HostAndPort server, String name) {
@@ -117,10 +118,10 @@ final class EdgeCommand {
         }
     }
 
-    private static void stop(EdgeRedis box, OutboxService outbox, PrintStream out) {
+    private static void stop(EmbeddedRedis box, OutboxService outbox, PrintStream out) {
         try (box) {
             outbox.close();
-            long queued = box.client().execute("XLEN", "events") instanceof Long count ? count : 0;
+            long queued = box.initialMaster().execute("XLEN", "events") instanceof Long count ? count : 0;
             out.printf("%nVERDICT%n");
             out.println(
                     queued == 0
