@@ -43,6 +43,8 @@ public final class ConfigDraft {
     /** Their values are checked when the engine is known. */
     private final List<LaterDirective> laterDirectives = new ArrayList<>(0);
 
+    private boolean implementsBusProtection;
+
     private EngineOptions engine = EngineOptions.DEFAULT.withEngine(NodeEngine.EMBEDDED);
 
     /** Adds a parameter in {@code redis.conf} syntax. */
@@ -187,17 +189,34 @@ public final class ConfigDraft {
         return laterDirectives.stream().anyMatch(later -> later.name().equalsIgnoreCase(name));
     }
 
-    /** Returns true if the nodes are real servers that have this parameter. */
-    boolean passes(LaterDirective directive) {
-        return RedisServerSpecs.startsServerOf(directive.release(), engine);
+    /** Accepts {@link LaterDirective#BUS_PROTECTION}, which the caller then implements. */
+    public void implementBusProtection() {
+        implementsBusProtection = true;
+    }
+
+    /**
+     * Returns the line with which a setting takes effect, or null if the nodes lack its parameter.
+     *
+     * @param line the setting as the user has written it
+     */
+    @Nullable
+    String passed(LaterDirective directive, String line) {
+        if (!implementsBusProtection || !directive.name().equalsIgnoreCase(LaterDirective.BUS_PROTECTION)) {
+            return RedisServerSpecs.startsServerOf(directive.release(), engine) ? line : null;
+        }
+        if (!directive.value().matches("(?i)yes|no")) {
+            throw new IllegalArgumentException(directive.name() + "=" + directive.value() + " must be yes or no");
+        }
+        return LaterDirective.BUS_PROTECTION + " " + directive.value().toLowerCase(Locale.ROOT);
     }
 
     private void applyLaterDirectives(ServerConfig config) {
         for (LaterDirective later : laterDirectives) {
             String line = later.name() + " " + QuotedText.ifNeeded(Bytes.toByteString(later.value()));
+            String passed = passed(later, line);
             config.imported(
-                    passes(later)
-                            ? config.imported().withPassed(line)
+                    passed != null
+                            ? config.imported().withPassed(passed)
                             : config.imported().withOverridden(List.of(line + " (" + later.reasonToSkip() + ")")));
         }
     }

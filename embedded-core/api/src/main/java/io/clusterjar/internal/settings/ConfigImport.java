@@ -322,8 +322,9 @@ final class ConfigImport implements RedisConfParser.Host {
 
     @Override
     public void onLaterDirective(Line line, LaterDirective later) {
-        if (draft.passes(later)) {
-            config.imported(config.imported().withPassed(line.text()));
+        String passed = draft.passed(later, line.text());
+        if (passed != null) {
+            config.imported(config.imported().withPassed(passed));
         } else {
             String reason = later.reasonToSkip();
             order.stream()

@@ -37,6 +37,7 @@ public final class NodeSettings {
      */
     public void useInProduction(Consumer<Resolved> completion) {
         production = completion;
+        parameters.implementBusProtection();
     }
 
     /** Adds defaults and checks that apply to the merged settings, after those of production. */

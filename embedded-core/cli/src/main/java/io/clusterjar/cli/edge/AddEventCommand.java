@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Example:",
-            "  clusterjar edge add-event item=tea cents=250 --member a:6379 --member-password-file secret"
+            "  clusterjar edge add-event item=tea cents=250 --member a:6379 --member-tls-directory admin"
         })
 final class AddEventCommand implements Callable<Integer> {
     private final Context context;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "The file has all shards as of one moment. A site pauses its writes for at most 2 seconds. An existing file"
                     + " is replaced only by a verified one."
         },
-        footer = {"", "Example:", "  clusterjar edge backup shop.rdb --member a:6379 --member-password-file secret"})
+        footer = {"", "Example:", "  clusterjar edge backup shop.rdb --member a:6379 --member-tls-directory admin"})
 final class BackupCommand implements Callable<Integer> {
     private final Context context;
     private final CommandSpec spec;

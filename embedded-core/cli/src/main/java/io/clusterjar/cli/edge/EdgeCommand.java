@@ -35,7 +35,9 @@ import picocli.CommandLine.Model.CommandSpec;
             "Examples:",
             "  clusterjar edge --directory data --port 6379",
             "  clusterjar edge --directory data --replica-of central:6379 --replica-of-password-file secret",
-            "  clusterjar edge --directory data --bind 10.0.0.1 --port 6379 --password-file secret \\",
+            "  clusterjar edge certificates 10.0.0.1 10.0.0.2 10.0.0.3 --client admin",
+            "  clusterjar edge --directory data --bind 10.0.0.1 --port 6379 \\",
+            "      --tls-directory certificates/machines/10.0.0.1 \\",
             "      --peers 10.0.0.1:6379,10.0.0.2:6379,10.0.0.3:6379"
         })
 public final class EdgeCommand implements Callable<Integer> {

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             "  4  A machine is not ready.",
             "",
             "Example:",
-            "  clusterjar edge status --member a:6379 --member-password-file secret"
+            "  clusterjar edge status --member a:6379 --member-tls-directory admin"
         })
 final class EdgeStatusCommand implements Callable<Integer> {
     private enum Verdict {

@@ -117,7 +117,7 @@ final class MachineCommand implements Callable<Integer> {
                 .footer(
                         "",
                         "Example:",
-                        "  clusterjar edge " + name + example + " --member a:6379 --member-password-file secret");
+                        "  clusterjar edge " + name + example + " --member a:6379 --member-tls-directory admin");
         edge.addSubcommand(name, spec);
     }
 

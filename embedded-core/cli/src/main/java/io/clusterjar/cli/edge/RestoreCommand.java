@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "It verifies the file first. Clients get LOADING until a majority of the copies has fsynced the data. After"
                     + " a failure or Ctrl-C it loads the old data again. After a kill, see `edge status`."
         },
-        footer = {"", "Example:", "  clusterjar edge restore shop.rdb --member a:6379 --member-password-file secret"})
+        footer = {"", "Example:", "  clusterjar edge restore shop.rdb --member a:6379 --member-tls-directory admin"})
 final class RestoreCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -62,6 +62,7 @@ class LateAddressTest {
                     .bind(ADDRESS, "-10.77.0.2")
                     .port(6379)
                     .password("secret")
+                    .config("cluster-bus-port-protected-mode", "no")
                     .peers(ADDRESS + ":6379")
                     .replicas(0)
                     .start()) {

@@ -26,6 +26,7 @@ final class ReportingMachine {
                 .bind(args[1])
                 .port(WritingApplication.PORT)
                 .password(WritingApplication.PASSWORD)
+                .config("cluster-bus-port-protected-mode", "no")
                 .peers(args[2].split(",", -1))
                 .replicas(2)
                 .confirmReplies(true)

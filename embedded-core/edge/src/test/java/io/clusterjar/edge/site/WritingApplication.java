@@ -40,6 +40,7 @@ public final class WritingApplication {
                 .bind(args[2])
                 .port(PORT)
                 .password(PASSWORD)
+                .config("cluster-bus-port-protected-mode", "no")
                 .peers(Arrays.copyOfRange(args, 4, args.length))
                 .config("cluster-node-timeout", "3000");
         if (replicas == DEFAULTS) {

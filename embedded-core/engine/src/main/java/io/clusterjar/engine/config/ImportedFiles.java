@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasCertificate true if a configuration file or {@code tls(certificate, key, ca)} names the server certificate
  * @param warnings the entries of {@code overridden} that change the role or the address of a server
  * @param masterTls the certificates for the link to the master, or null for those of the {@code tls-*} parameters
- * @param passed the directives of a later release that a real server of that release gets, as byte strings
+ * @param passed the directives of a later release that take effect, as byte strings
  * @param unchecked a description of each setting that a test supplies or replaces, and therefore does not check
  */
 public record ImportedFiles(

@@ -1,10 +1,20 @@
 package io.clusterjar.engine.config;
 
+import java.util.List;
 import io.clusterjar.engine.profile.LaterRelease;
 import java.util.Optional;
 
 /** A setting of a parameter that only a {@link LaterRelease} has. At its default, leaving it out changes nothing. */
 public record LaterDirective(String name, String value, LaterRelease release) {
+    /** The one such parameter that an edge machine implements. Its default is {@code yes} there, as in Redis. */
+    public static final String BUS_PROTECTION = "cluster-bus-port-protected-mode";
+
+    /** Returns true if the last setting of {@link #BUS_PROTECTION} on an edge machine is {@code no}. */
+    public static boolean allowsOpenBus(ServerConfig config) {
+        List<String> passed = config.imported().passed();
+        return passed.lastIndexOf(BUS_PROTECTION + " no") > passed.lastIndexOf(BUS_PROTECTION + " yes");
+    }
+
     /** Returns the setting if a later release has added the parameter. */
     public static Optional<LaterDirective> of(String name, String value) {
         return LaterRelease.ofDirective(name).map(release -> new LaterDirective(name, value, release));

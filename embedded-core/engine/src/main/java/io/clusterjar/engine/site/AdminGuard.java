@@ -1,5 +1,7 @@
 package io.clusterjar.engine.site;
 
+import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.config.LaterDirective;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
@@ -115,10 +117,18 @@ public final class AdminGuard {
         return false;
     }
 
+    private static boolean protectsBus(ServerConfig config) {
+        return config.siteCopies() > 0 && config.flag(ConfigKey.TLS_CLUSTER) && !LaterDirective.allowsOpenBus(config);
+    }
+
     private static void checkParameters(EngineCall call, String subject, List<AdminTable.Requirement> requirements) {
         Args args = call.args();
         for (int index = 2; index + 1 < args.count(); index += 2) {
             ConfigKey key = call.config().find(args.text(index));
+            if (key == ConfigKey.TLS_AUTH_CLIENTS && args.is(index + 1, "no") && protectsBus(call.config())) {
+                throw new CommandError("ERR " + subject + " refuses this CONFIG SET, because the cluster bus would"
+                        + " accept any peer. Use tls-auth-clients optional, which requires certificates on the bus only");
+            }
             for (AdminTable.Requirement required : requirements) {
                 if (required.key() == key && required.refused() && !args.is(index + 1, required.value())) {
                     throw new CommandError("ERR " + subject + " refuses this CONFIG SET. Keep "

@@ -18,6 +18,7 @@ record JavaExample(EdgeRedis edge) implements Example {
             builder.bind(flags.get("bind"))
                     .port(Host.PORT)
                     .password(flags.get("password"))
+                    .config("cluster-bus-port-protected-mode", "no")
                     .peers(flags.get("peers").split(",", -1));
         }
         if (flags.has("outbox")) {

@@ -102,6 +102,7 @@ class ShortestExamplesTest {
             List<String> options = new ArrayList<>(outbox(central));
             options.addAll(List.of("--bind=" + machine.address(), "--peers=" + peers, "--password=" + Host.PASSWORD));
             options.add("--port=" + Host.PORT);
+            options.add("--config=cluster-bus-port-protected-mode=no"); // only the test's hosts are on the network
             start(machine, options);
         }
         workload.write(siteWriters(machines));

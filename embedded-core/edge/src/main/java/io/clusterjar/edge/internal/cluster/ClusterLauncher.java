@@ -37,8 +37,10 @@ public final class ClusterLauncher {
         Handles.settings(builder).addCompletion(resolved -> {
             configure(resolved, cluster);
             requireOwnPort(settings, resolved, cluster);
+            BusProtection.require(resolved.config(), cluster);
             announceBoundAddress(resolved);
         });
+        var unused = builder.spec(); // refuses the options before the directory changes
         new SiteDirectory(settings).prepareFor(cluster.replicas());
         Machine machine = CertificateRenewal.addTo(Machine.owning(settings, builder.start()));
         if (cluster.replicas() == 1 && settings.confirmsAsMaster()) {
@@ -68,6 +70,7 @@ public final class ClusterLauncher {
         Handles.settings(builder).addCompletion(resolved -> resolved.config().outboxLimits(settings.outboxLimits()));
         Handles.settings(builder)
                 .addCompletion(resolved -> resolved.config().confirmsReplies(settings.confirmsAsMaster()));
+        Handles.settings(builder).parameters().implementBusProtection();
         settings.modules().forEach(builder::modules);
         settings.parameters().forEach(parameter -> builder.config(parameter.getKey(), parameter.getValue()));
         settings.configFiles().forEach(builder::configFile);

@@ -7,10 +7,7 @@ import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.runtime.tls.TlsContexts;
 import java.lang.System.Logger.Level;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -45,7 +42,6 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         checkBind(resolved);
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
             configurePeers(config);
-            warnOfOpenBus(config);
         } else {
             configureUpstream(resolved, unused);
         }
@@ -66,18 +62,6 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
     private void warnOnce(String message) {
         if (completed == null) {
             LazyLogger.of("io.clusterjar.edge").log(Level.WARNING, settings.name() + ": " + message);
-        }
-    }
-
-    private void warnOfOpenBus(ServerConfig config) {
-        String bind = config.text(ConfigKey.BIND);
-        boolean usesTls = config.flag(ConfigKey.TLS_CLUSTER);
-        if ((!usesTls || config.text(ConfigKey.TLS_AUTH_CLIENTS).equals("no")) && isExposed(bind)) {
-            warnOnce("the cluster bus on bind=" + bind + " accepts any peer, and a password does not protect it. "
-                    + (usesTls
-                            ? "Remove tls-auth-clients no"
-                            : "Run `clusterjar edge certificates`, and use --tls-directory or tls(directory)")
-                    + ", or let only the site's machines reach the bus ports (client port + 10000)");
         }
     }
 
@@ -103,7 +87,7 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         }
         if (resolved.openUsers().isEmpty()) {
             return;
-        } else if (!isExposed(bind)) {
+        } else if (!BindAddresses.areExposed(bind)) {
             config.loopbackBind(bind);
             return;
         }
@@ -115,19 +99,6 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         }
         if (!resolved.sets(ConfigKey.PROTECTED_MODE)) { // it would reject the clients despite their certificates
             config.set(ConfigKey.PROTECTED_MODE, false);
-        }
-    }
-
-    private static boolean isExposed(String bind) {
-        return Arrays.stream(bind.split(" ", -1))
-                .anyMatch(entry -> !entry.isEmpty() && !isLoopback(entry.startsWith("-") ? entry.substring(1) : entry));
-    }
-
-    private static boolean isLoopback(String host) {
-        try {
-            return !host.contains("*") && InetAddress.getByName(host).isLoopbackAddress();
-        } catch (UnknownHostException e) {
-            return false; // it may resolve to any address later
         }
     }
 

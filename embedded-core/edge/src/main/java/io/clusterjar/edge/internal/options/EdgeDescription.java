@@ -153,6 +153,10 @@ public final class EdgeDescription {
 
     private String withLabels(String message) {
         String result = message.replace("EdgeRedis.builder(..)", labelOf(EdgeOptions.DIRECTORY));
+        result = result.replaceAll(
+                        "\\bconfig\\(\"([\\w-]+)\", \"(\\w+)\"\\)",
+                        spelled("config").startsWith("--") ? "--config $1=$2" : spelled("config") + ".$1=$2")
+                .replace("tls(Path.of(\"tls\"))", spelled("tls-directory") + "=tls");
         for (EdgeOption option : table) {
             if (option.setter() == null) {
                 continue;
@@ -169,12 +173,14 @@ public final class EdgeDescription {
 
     private String labelOf(String name) {
         Value value = values.get(name);
-        return value != null
-                ? value.label
-                : spelling.apply(table.stream()
-                        .filter(option -> option.name().equals(name))
-                        .findFirst()
-                        .orElseThrow());
+        return value != null ? value.label : spelled(name);
+    }
+
+    private String spelled(String name) {
+        return spelling.apply(table.stream()
+                .filter(option -> option.name().equals(name))
+                .findFirst()
+                .orElseThrow());
     }
 
     /** The text of one option that is set, and its conversions. */
