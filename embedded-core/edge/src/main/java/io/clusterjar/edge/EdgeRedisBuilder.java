@@ -253,7 +253,7 @@ public final class EdgeRedisBuilder {
      *
      * <p>The first backup is written at the start, and a restart continues the interval. A failure is retried after 30
      * seconds, and then less often. Old files are deleted at the start and after each good backup, so a restart with a
-     * lower {@code keep} frees space.
+     * lower {@code keep} frees space. An old file stays while it is over twice as large as every later one.
      *
      * @param keep the number of backups to keep
      * @since 0.1.0

@@ -90,10 +90,21 @@ final class BackupFiles {
         return directory.resolve(name);
     }
 
-    /** Deletes all backups but the last {@code keep}. */
+    /**
+     * Deletes all backups but the last {@code keep}, and those that are over twice as large as every later one. The
+     * latter can be the only copy of deleted data. Together, they take less than twice the space of the largest.
+     */
     void prune(int keep) throws IOException {
-        for (Entry entry : list().stream().skip(keep).toList()) {
-            FileUnlinker.SYSTEM.delete(entry.file());
+        List<Entry> entries = list();
+        long largestBytes = 0;
+        for (int age = 0; age < entries.size(); age++) {
+            Path file = entries.get(age).file();
+            long sizeBytes = Files.size(file);
+            if (age < keep || sizeBytes > 2 * largestBytes) {
+                largestBytes = Math.max(largestBytes, sizeBytes);
+            } else {
+                FileUnlinker.SYSTEM.delete(file);
+            }
         }
     }
 

@@ -64,6 +64,27 @@ class BackupFilesTest {
     }
 
     @Test
+    void shouldKeepTheLastFileBeforeEachLossOfMostData() throws IOException {
+        assertThat(sizesAfterBackupsOf(1000, 900, 0, 0, 0)).containsExactlyInAnyOrder(900L, 0L, 0L);
+        assertThat(sizesAfterBackupsOf(400, 400, 10, 10, 10)).containsExactlyInAnyOrder(900L, 400L, 10L, 10L);
+    }
+
+    @Test
+    void shouldKeepNoFurtherFileWhenTheDataHasReturnedOrShrinksSlowly() throws IOException {
+        assertThat(sizesAfterBackupsOf(1000, 0, 0, 500)).containsExactlyInAnyOrder(0L, 500L);
+        assertThat(sizesAfterBackupsOf(400, 250, 150, 100)).containsExactlyInAnyOrder(150L, 100L);
+    }
+
+    private List<Long> sizesAfterBackupsOf(int... sizes) throws IOException {
+        BackupFiles files = new BackupFiles(data, backups);
+        for (int size : sizes) {
+            Files.write(files.add(NOW, BackupFilesTest::write), new byte[size]);
+            files.prune(2);
+        }
+        return list().stream().map(file -> file.toFile().length()).toList();
+    }
+
+    @Test
     void shouldDeleteOnlyItsOwnFiles(@TempDir Path otherData) throws IOException {
         Path foreign = new BackupFiles(otherData, backups).add(NOW, BackupFilesTest::write);
         BackupFiles files = new BackupFiles(data, backups);
