@@ -2,8 +2,12 @@ package io.clusterjar.edge.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.edge.EdgeCluster;
 import io.clusterjar.edge.EdgeEvent;
+import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.Upstream;
 import io.clusterjar.testing.Poll;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +48,36 @@ class DamagedSiteTest {
                 .filteredOn(event -> event.type() == EdgeEvent.Type.FILES_DAMAGED)
                 .extracting(event -> event.machine() + " " + event.node().orElseThrow())
                 .containsExactly("machine-2 node-1", "machine-2 node-2");
+    }
+
+    @Test
+    void shouldNameTheFilesAndStayDownWhenEveryNodesFileIsTruncated(@TempDir Path parent) throws Exception {
+        Path directory = parent.resolve("shop data");
+        try (LoopbackSite site = new LoopbackSite(directory, 0, machine -> machine)) {
+            site.start();
+            awaitHealth(site);
+            site.machines.get(0).client().set("order", "paid");
+            site.close();
+            site.machines.clear();
+            for (int i = 0; i < LoopbackSite.MACHINES; i++) {
+                Files.write(directory.resolve("machine-" + i + "/node-1/nodes.conf"), new byte[0]);
+            }
+
+            site.startMachines();
+
+            EdgeRedis first = site.machines.get(0);
+            String place = directory.resolve("machine-2") + File.separator + "node-*/damaged-* on " + site.peers.get(2);
+            Poll.until("health names the files", () -> first.health().reasons().stream()
+                    .anyMatch(reason -> reason.contains(place)));
+            assertThat(first.health().isReady()).isFalse();
+
+            EdgeCluster.acceptDataLoss(Upstream.at("127.0.0.1", site.port(1)));
+
+            awaitHealth(site);
+            assertThat(first.client().get("order")).isNull();
+            assertThat(directory.resolve("machine-0/node-1/damaged-1.appendonlydir"))
+                    .isNotEmptyDirectory();
+        }
     }
 
     private static void awaitHealth(LoopbackSite site) throws Exception {

@@ -3,6 +3,7 @@ package io.clusterjar.engine.node;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.persistence.aof.AofPrefix;
 import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.site.DamageMarker;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -135,8 +136,11 @@ public final class DamagedFiles {
     }
 
     private String finish(String set, String reason) {
+        if (config.siteCopies() > 0) {
+            DamageMarker.create(disk);
+        }
         for (String file : disk.list()) {
-            if (!isSetAside(file) && !file.equals(KEPT)) {
+            if (!isSetAside(file) && !file.equals(KEPT) && !file.equals(DamageMarker.NAME)) {
                 disk.rename(file, nameIn(set, file));
             }
         }

@@ -71,6 +71,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
     private final SlotRequests slotRequests;
     private final GossipRequests gossip;
     private final EventKeys events;
+    private final DamageMarker damage;
     private boolean started;
     /** True if a driver has found no better copy than this one, which has no position. */
     private boolean released;
@@ -107,6 +108,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
         handshake = new ReplicaHandshake(engine, replication, aof, replica, host);
         gossip = new GossipRequests(engine, cluster, master, stored);
         events = new EventKeys(engine, this::generation);
+        damage = new DamageMarker(disk);
         slotRequests =
                 new SlotRequests(engine, cluster, replication, aof, disk, scripts, copy, master, slots, new SlotRole());
         replication.commands().expectMasterId(() -> {
@@ -379,7 +381,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
                                     + election.preVote().format());
                 }
                 String field = arguments.contains(SlotStatus.ARGUMENT)
-                        ? slots.status() + ModuleStatus.format(engine.env().config())
+                        ? slots.status() + ModuleStatus.format(engine.env().config()) + damage.format()
                         : "";
                 CopyStatus status = master.status(
                         state(), blocked.getAsBoolean(), engine.env().nowMs());
@@ -422,6 +424,7 @@ public final class SiteGuard implements ReplicationGuard, ClusterGuard {
             case RAISE -> gossip.raiseEpoch(Long.parseLong(arguments.get(0)));
             case REJOIN -> gossip.rejoin(arguments.get(0));
             case RECONNECT -> replication.reconnect();
+            case DISMISS -> damage.remove(arguments.get(0), cluster.id());
             case RENAME -> gossip.rename(call, arguments, this::startOver);
         }
         update(false);

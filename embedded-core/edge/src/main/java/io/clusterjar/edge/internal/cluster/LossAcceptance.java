@@ -17,13 +17,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the plans that the drivers would follow if every unreachable machine had lost its disk. Those machines may
- * only be cut off, so a {@link Renaming} first makes the reachable ones a site of their own.
+ * only be cut off, so a {@link Renaming} first makes the reachable ones a site of their own. It also gives up
+ * the {@link DamagedCopies}.
  */
 final class LossAcceptance {
     private static final long ROUND_MS = 500;
     private static final String FAILURE = "Cannot continue without the unreachable machines: ";
 
-    private LossAcceptance() {}
+    private final ClusterSettings settings;
+    private final NodeAccess access;
+    private final Observer observer;
+    /** True once this call has given up the damaged files of a site in which no node had a slot. */
+    private boolean founds;
+
+    private LossAcceptance(ClusterSettings settings, NodeAccess access) {
+        this.settings = settings;
+        this.access = access;
+        observer = new Observer(settings, access);
+    }
 
     /**
      * Returns when the reachable machines serve every slot, and have forgotten the others.
@@ -31,12 +42,10 @@ final class LossAcceptance {
      * @throws ClusterjarException if that does not happen within {@link Resizer#STAGE_LIMIT}
      */
     static void run(ClusterSettings settings, NodeAccess access) {
-        Observer observer = new Observer(settings, access);
+        LossAcceptance acceptance = new LossAcceptance(settings, access);
         long deadlineMs = access.nowMs() + Resizer.STAGE_LIMIT.toMillis();
         try {
-            for (String obstacle = runRound(observer, settings, access);
-                    obstacle != null;
-                    obstacle = runRound(observer, settings, access)) {
+            for (String obstacle = acceptance.runRound(); obstacle != null; obstacle = acceptance.runRound()) {
                 if (access.nowMs() >= deadlineMs) {
                     throw new ClusterjarException(
                             FAILURE + "timed out after " + Durations.format(Resizer.STAGE_LIMIT) + ": " + obstacle);
@@ -50,13 +59,12 @@ final class LossAcceptance {
     }
 
     /** Returns what is left to do, or null. */
-    private static @Nullable String runRound(Observer observer, ClusterSettings settings, NodeAccess access)
-            throws InterruptedException {
+    private @Nullable String runRound() throws InterruptedException {
         Observation real = observer.observe(null);
         if (real.isLoading()) {
             return "a node is loading its data";
-        } else if (real.reports().stream().noneMatch(NodeReport::knowsCluster)) {
-            throw new ClusterjarException(FAILURE + "no reachable machine has been part of a cluster");
+        } else if (!real.isFounded()) {
+            return foundAgain(real);
         }
         for (Peer machine : real.machines()) { // a node that missed the renaming would return on the other side
             int answering = real.reportsOf(machine).size();
@@ -92,7 +100,28 @@ final class LossAcceptance {
                 .anyMatch(node -> !Renaming.isGivenUp(node.id()) && !real.isLost(node.id()))) {
             return rename(real, newRenaming(real), access);
         }
-        Plan plan = Planner.plan(seen, settings.replicas());
+        return DamagedCopies.exist(seen) ? dismissDamage(seen) : perform(Planner.plan(seen, settings.replicas()));
+    }
+
+    /** Lets the drivers found a site whose nodes have all lost their data, if that was set aside. */
+    private String foundAgain(Observation seen) {
+        boolean damaged = DamagedCopies.exist(seen);
+        if (!damaged && !founds) {
+            throw new ClusterjarException(FAILURE + "no reachable machine has been part of a cluster");
+        } else if (!seen.isComplete() && !founds) {
+            throw new ClusterjarException(FAILURE + "no reachable machine has an intact copy. Start all machines, with"
+                    + " an empty directory if a disk is lost: " + MissingPeer.describe(seen.missing()));
+        }
+        founds = true;
+        return damaged ? dismissDamage(seen) : "the cluster forms once all peers are reachable";
+    }
+
+    private String dismissDamage(Observation seen) {
+        return perform(Plan.settling(DamagedCopies.dismissals(seen), "the damaged files are being given up"));
+    }
+
+    /** Returns what is left to do. */
+    private String perform(Plan plan) {
         try {
             for (Step step : plan.steps()) {
                 if (step.kind() != Step.Kind.MANUAL_FAILOVER) {

@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.edge.internal.cluster.MissingPeer.Cause;
 import io.clusterjar.engine.port.net.Address;
+import io.clusterjar.engine.site.DamageMarker;
 import io.clusterjar.engine.site.ModuleStatus;
 import io.clusterjar.engine.site.StatusFlag;
 import io.clusterjar.engine.site.election.Presence;
@@ -275,7 +276,8 @@ final class Observer {
                 status.isEmpty() ? null : CopyStatus.parse(status),
                 SlotStatus.parse(status),
                 StatusFlag.parse(status),
-                ModuleStatus.parse(status));
+                ModuleStatus.parse(status),
+                DamageMarker.parse(status));
     }
 
     /** Returns an empty string for a node of a version that keeps no history. */

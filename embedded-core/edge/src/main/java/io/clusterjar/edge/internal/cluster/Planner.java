@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * derive the same plan, and each executes the steps for its own nodes.
  *
  * <p>Slots are assigned only when all nodes of all machines have reported, know each other, and know no owner of those
- * slots. The machines therefore never found two clusters.
+ * slots. The machines therefore never found two clusters. {@link DamagedCopies} also prevent the assignment.
  */
 final class Planner {
     static final String FOUNDING_WAITS = "the cluster forms once all peers are reachable: ";
@@ -46,7 +46,7 @@ final class Planner {
                 .filter(MissingPeer::needsOperator)
                 .findFirst()
                 .map(plan::blaming)
-                .orElse(plan);
+                .orElseGet(() -> DamagedCopies.dismissIfRecovered(seen, plan));
     }
 
     private static Plan layout(Observation seen, int replicas) {
@@ -91,6 +91,8 @@ final class Planner {
         }
         if (!seen.isComplete()) {
             return Plan.waitingForPeers("slots without a master wait for all peers: ", seen);
+        } else if (DamagedCopies.exist(seen) && allKnowEachOther(seen)) {
+            return DamagedCopies.hold(seen, "slots " + unassigned);
         }
         return allKnowEachOther(seen)
                 ? Plan.settling(claims(seen, unassigned), "slots have no master yet")

@@ -22,6 +22,9 @@ final class Recovery {
     private final Observation seen;
     private final List<Step> steps = new ArrayList<>();
 
+    /** The shards that stay down, because their only data may have been set aside. */
+    private final List<String> held = new ArrayList<>();
+
     private Recovery(Observation seen) {
         this.seen = seen;
     }
@@ -40,7 +43,9 @@ final class Recovery {
                 recovery.forget(lost, "");
             }
         }
-        if (pending.isSettled() && !recovery.steps.isEmpty()) {
+        if (!recovery.held.isEmpty()) {
+            pending = DamagedCopies.hold(seen, String.join(" and ", recovery.held));
+        } else if (pending.isSettled() && !recovery.steps.isEmpty()) {
             pending = Plan.settling(List.of(), "former node IDs are being forgotten");
         }
         return pending.withSteps(recovery.steps);
@@ -103,7 +108,9 @@ final class Recovery {
                 return;
             }
         }
-        if (best != null) {
+        if (DamagedCopies.exist(seen)) {
+            held.add(Observation.nameOf(lost));
+        } else if (best != null) {
             promote(best, REPLACES_LOST, 0);
         } else {
             forget(lost, "forgets the master of slots " + lost.slots().get(0) + ", of which no copy is left");

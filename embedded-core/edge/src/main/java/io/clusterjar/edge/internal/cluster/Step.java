@@ -36,6 +36,7 @@ record Step(NodeReport node, Kind kind, List<String> arguments, String event, in
         MEMBERS,
         RECONNECT,
         RENAME,
+        DISMISS,
         YIELD,
         TAKE
     }
@@ -70,6 +71,7 @@ record Step(NodeReport node, Kind kind, List<String> arguments, String event, in
             case MEMBERS -> SiteRequest.MEMBERS.command(words);
             case RECONNECT -> SiteRequest.RECONNECT.command(words);
             case RENAME -> SiteRequest.RENAME.command(words);
+            case DISMISS -> SiteRequest.DISMISS.command(words);
             case YIELD -> SlotRequest.YIELD.command(words);
             case TAKE -> SlotRequest.TAKE.command(words);
         };

@@ -180,7 +180,8 @@ final class SiteRun {
         faults.crash(leaving);
         faults.replace(leaving);
         resizeUnderFaults(leaving, true);
-        if (faults.hasAffectedADisk() && site.health(0).toString().matches(".*no copy of slots \\d+ is reachable.*")) {
+        if (faults.hasAffectedADisk()
+                && site.health(0).toString().matches(".*no (intact )?copy of slots \\d+ is (reachable|left).*")) {
             site.acceptDataLoss(0); // a new shard has lost its only copy, which has no confirmed write
         }
         await(() -> tryResize(leaving, true));

@@ -40,7 +40,9 @@ public enum SiteRequest {
     /** Replaces a replica's connection to its master. */
     RECONNECT,
     /** {@code TOKEN IDS}: executes a {@code Renaming}. The IDs are the new short IDs of the nodes that stay. */
-    RENAME;
+    RENAME,
+    /** {@code NODE_ID}: removes the {@code DamageMarker} of that node. */
+    DISMISS;
 
     public static final String UNSUPPORTED = "ERR Unrecognized REPLCONF option";
     /** The error code of {@link #CONFIRM} and {@link #OUTCOME} after a rejected request. */
