@@ -141,6 +141,13 @@ class ReasonCodesPageTest {
                         "[Force a full resync](../guides/edge/edge-operations.md#skipped-writes) with the master's "
                                 + "`--server-version`, `--modules` and `databases`. If no version has the command, first stop "
                                 + "using it, and delete the keys of new types on the master.");
+            case DATA_REPLACED ->
+                row(
+                        "A replica outside a site has saved its data before a full resync that removes its own writes or "
+                                + "most of its keys",
+                        "Never",
+                        "[Restore the file](../guides/edge/edge-backup.md#backups-before-a-full-resync) if you need its "
+                                + "data or its events. Then move it out of the directory.");
             case CREDENTIALS ->
                 row(
                         "A certificate expires soon, has expired or has unusable new files, or a peer rejects it or "

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,6 +153,34 @@ class LostEventsTest {
     }
 
     @Test
+    @Tag("slow")
+    void shouldDeliverTheEventsOfAFormerMasterWhenItsBackupIsRestored() throws Exception {
+        try (EdgeRedis edge = offline().start()) {
+            sell(edge, 2);
+        }
+        try (EdgeRedis edge =
+                online().replicaOf(upstream(central.initialMaster())).start()) {
+            awaitInfo(edge, "master_link_status:up");
+            central.await().untilAsserted(() -> assertThat(edge.health().toString())
+                    .contains("The file has 2 undelivered events", "is a replica with 2 queued events"));
+            assertThat(edge.outbox().lost()).isZero();
+            assertThat(edge.outbox().awaitDelivery(Duration.ZERO)).isFalse();
+        }
+        Path file;
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.resolve("shop/node-1"), "*-events.rdb")) {
+            file = files.iterator().next();
+        }
+
+        try (EdgeRedis edge = fixture.machine(directory.resolve("rescue"), upstream(central.initialMaster()))
+                .restoreFrom(file)
+                .start()) {
+            drain(edge);
+        }
+
+        assertThat(received(central.initialMaster())).isEqualTo(range(0, 2));
+    }
+
+    @Test
     void shouldReportNothingWhenAResyncReplacesTheCopyOfAMastersEvents() {
         try (EdgeRedis master =
                 fixture.machine(directory.resolve("master"), OFFLINE).start()) {
@@ -199,8 +228,8 @@ class LostEventsTest {
                 sell(edge, random.nextInt(3));
                 assertThat(edge.outbox().lost()).isZero();
             }
-            int action = random.nextInt(5);
-            if (action == 4) {
+            int action = random.nextInt(4);
+            if (action == 3) {
                 EdgeRedis.builder(directory.resolve("shop")).start().close();
                 continue;
             }
@@ -230,13 +259,12 @@ class LostEventsTest {
         }
     }
 
-    /** Delivers the events, or deletes them in one of three ways. Returns the reported loss. */
+    /** Delivers the events, or deletes them in one of two ways. Returns the reported loss. */
     private long emptyTheQueue(int action, Path backup) throws InterruptedException {
         EdgeRedisBuilder builder =
                 switch (action) {
                     case 0 -> online();
                     case 1 -> offline();
-                    case 2 -> online().replicaOf(upstream(central.initialMaster()));
                     default -> online().restoreReplacing(backup);
                 };
         try (EdgeRedis edge = builder.start()) {
@@ -245,7 +273,6 @@ class LostEventsTest {
                 case 1 ->
                     ((List<?>) edge.client().execute("KEYS", "*"))
                             .forEach(key -> edge.client().execute("DEL", (String) key));
-                case 2 -> awaitInfo(edge, "master_link_status:up");
                 default -> {}
             }
             return edge.outbox().lost();

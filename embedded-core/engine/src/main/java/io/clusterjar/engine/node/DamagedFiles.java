@@ -4,6 +4,7 @@ import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.persistence.aof.AofPrefix;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.site.DamageMarker;
+import io.clusterjar.engine.site.backup.ResyncBackupFile;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -140,7 +141,8 @@ public final class DamagedFiles {
             DamageMarker.create(disk);
         }
         for (String file : disk.list()) {
-            if (!isSetAside(file) && !file.equals(KEPT) && !file.equals(DamageMarker.NAME)) {
+            boolean stays = file.equals(KEPT) || file.equals(DamageMarker.NAME) || ResyncBackupFile.isOne(file);
+            if (!isSetAside(file) && !stays) {
                 disk.rename(file, nameIn(set, file));
             }
         }

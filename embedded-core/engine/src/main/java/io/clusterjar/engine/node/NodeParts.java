@@ -225,7 +225,7 @@ final class NodeParts {
             AdminGuard.install(engine, cluster, replication);
             replication.addMachineRequests(admission::run);
         } else if (config.protectsData()) {
-            replication.setGuard(new MachineGuard(engine, replication, aof, disk));
+            replication.setGuard(new MachineGuard(engine, replication, aof, snapshotWriter, disk));
         }
         MachineLink machine = config.machineLink();
         if (machine != null) {

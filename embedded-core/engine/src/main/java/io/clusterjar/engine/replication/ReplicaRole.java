@@ -16,6 +16,7 @@ import io.clusterjar.engine.port.net.Net;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.engine.util.NodeLog;
 import io.clusterjar.engine.util.SafeLog;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -258,6 +259,10 @@ final class ReplicaRole implements MasterLink.Owner {
 
     /** Discards incomplete commands, which the master will send again. */
     private void resetStream() {
+        ResyncGuard resync = resyncGuard();
+        if (resync != null) {
+            resync.cancel();
+        }
         raw.truncate(0);
         relayedBytes = 0;
         relayedTotal = 0;
@@ -323,6 +328,11 @@ final class ReplicaRole implements MasterLink.Owner {
         return guard == null ? null : guard.replica();
     }
 
+    private @Nullable ResyncGuard resyncGuard() {
+        ReplicationGuard guard = replication.guard();
+        return guard == null ? null : guard.resync();
+    }
+
     @Override
     public ServerConfig config() {
         return replication.config();
@@ -373,25 +383,34 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public boolean verifiesSnapshot() {
-        return config().protectsData()
-                && hasData()
-                && !config().text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb");
+        return config().protectsData() && hasData() && (resyncGuard() != null || !SnapshotLoading.swaps(config()));
     }
 
     private boolean hasData() {
-        return dataset.databases().size() > 0 || dataset.libraries().count() > 0;
+        return dataset.databases().size() > 0
+                || dataset.libraries().count() > 0
+                || (resyncGuard() != null && !dataset.databases().auxiliary().isEmpty());
     }
 
     @Override
     public void verify(Supplier<ByteSource> rdb, MasterLink.LoadCallback whenVerified) {
-        SnapshotLoader.Callback onRead = (read, failure) -> {
+        Consumer<@Nullable String> onChecked = failure -> {
             if (failure == null) {
                 whenVerified.onLoaded(true);
             } else {
                 onSnapshotRefused(failure + KEEPS_DATA, backoff.onRefused(env.monotonicMs()), whenVerified);
             }
         };
-        replication.loader().verify(rdb, SnapshotLoading.rules(replication, link), onRead);
+        ResyncGuard resync = resyncGuard();
+        SnapshotLoader.Verification verification = new SnapshotLoader.Verification(
+                rdb, !SnapshotLoading.swaps(config()), resync == null ? key -> {} : resync.startComparison());
+        replication.loader().verify(verification, SnapshotLoading.rules(replication, link), (read, failure) -> {
+            if (failure == null && resync != null) {
+                resync.save(onChecked);
+            } else {
+                onChecked.accept(failure);
+            }
+        });
     }
 
     private void onSnapshotRefused(String failure, long retryMs, MasterLink.LoadCallback whenLoaded) {
@@ -417,8 +436,9 @@ final class ReplicaRole implements MasterLink.Owner {
             replication.replicas().disconnectAll();
             replication.replState().closeBacklog(); // sub-replicas need a full resync too, even if loading fails
         }
-        if (replication.guard() != null) {
-            replication.guard().beforeSnapshotLoad();
+        ResyncGuard resync = resyncGuard();
+        if (resync != null) {
+            resync.beforeLoad();
         }
         linkLog.loading(mode == SnapshotLoader.Mode.FLUSH_FIRST);
         replication.loader().start(rdb, mode, SnapshotLoading.rules(replication, link), new SnapshotLoader.Callback() {
@@ -447,6 +467,10 @@ final class ReplicaRole implements MasterLink.Owner {
         }
         replication.replicas().disconnectAll();
         dataset.onResynced();
+        ResyncGuard resync = resyncGuard();
+        if (resync != null) {
+            resync.onLoaded();
+        }
         dataset.history().onResynced(offset);
         replication.replState().setFromMaster(id, offset, replication.config().number(ConfigKey.REPL_BACKLOG_SIZE));
         ReplicationGuard.Replica guard = guard();
@@ -466,7 +490,8 @@ final class ReplicaRole implements MasterLink.Owner {
 
     @Override
     public boolean isLoadHeld() {
-        return replication.loader().isHeld();
+        ResyncGuard resync = resyncGuard();
+        return replication.loader().isHeld() || (resync != null && resync.isSaving());
     }
 
     @Override

@@ -21,8 +21,10 @@ public interface ReplicationGuard {
     /** Returns the queued events that this node cannot deliver, because its machine has no outbox. */
     long countStrandedEvents();
 
-    /** Called before a master's snapshot can replace the data. */
-    default void beforeSnapshotLoad() {}
+    /** Returns null in a site, where a full resync replaces only a copy. */
+    default @Nullable ResyncGuard resync() {
+        return null;
+    }
 
     /** Called when a full or partial resync has succeeded. */
     default void onSynchronised() {}

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.replication;
 
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
@@ -26,16 +27,24 @@ final class SnapshotLoading {
                 replication.config(), link != null && link.stream().isExternal());
     }
 
+    /** Returns true if a load leaves the old data in place until it has succeeded. */
+    static boolean swaps(ServerConfig config) {
+        return config.text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb");
+    }
+
     /** Applies {@code repl-diskless-load}. Clients read the old data meanwhile if the replication ID is the same. */
     static SnapshotLoader.Mode loadMode(Replication replication, ByteSource rdb, @Nullable String id) {
         if (rdb instanceof PeekedRdb peeked
                 && !RdbCompatibility.of(replication.config()).acceptsHeader(peeked.header())) {
             return SnapshotLoader.Mode.SWAP; // the load fails at once, and the old data remains
         }
-        if (!replication.config().text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb")) {
+        if (!swaps(replication.config())) {
             return SnapshotLoader.Mode.FLUSH_FIRST;
         }
+        boolean wouldLoseWrites = replication.config().protectsData()
+                && !replication.config().flag(ConfigKey.REPLICA_READ_ONLY);
         return replication.replState().id().equalsIgnoreCase(id)
+                        && !wouldLoseWrites
                         && !replication.loader().isHeld()
                 ? SnapshotLoader.Mode.SWAP_ASYNC
                 : SnapshotLoader.Mode.SWAP;

@@ -7,10 +7,13 @@ import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
 import io.clusterjar.engine.core.SkippedWrite;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
+import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.replication.Replication;
 import io.clusterjar.engine.replication.ReplicationGuard;
+import io.clusterjar.engine.replication.ResyncGuard;
+import io.clusterjar.engine.site.backup.ResyncProtection;
 import io.clusterjar.engine.site.confirmation.Confirmations;
 import io.clusterjar.engine.site.events.EventBacklog;
 import io.clusterjar.engine.site.events.EventKeys;
@@ -31,9 +34,11 @@ public final class MachineGuard implements ReplicationGuard {
     private final Confirmations confirmations;
     private final EventKeys events;
     private final FormerMasterEvents formerEvents;
+    private final ResyncProtection resync;
     private final SkippedWrite skippedWrite;
 
-    public MachineGuard(Engine engine, Replication replication, AppendOnlyFile aof, Disk disk) {
+    public MachineGuard(
+            Engine engine, Replication replication, AppendOnlyFile aof, SnapshotWriter snapshots, Disk disk) {
         memory = engine.env().memory();
         dataset = engine.dataset();
         this.aof = aof;
@@ -41,6 +46,7 @@ public final class MachineGuard implements ReplicationGuard {
         confirmations = new Confirmations(engine, replication, aof, new OwnDisk(), () -> true);
         events = new EventKeys(engine, replication::isLoading);
         formerEvents = new FormerMasterEvents(engine, disk);
+        resync = new ResyncProtection(engine, snapshots, disk, formerEvents);
         skippedWrite = new SkippedWrite(engine.env(), disk);
         dataset.attachSkippedWrite(skippedWrite);
         if (engine.env().config().confirmsReplies()) {
@@ -57,8 +63,9 @@ public final class MachineGuard implements ReplicationGuard {
             if (replication.isLoading()) {
                 throw new CommandError("LOADING Redis is loading the dataset in memory");
             }
-            EventBacklog backlog =
-                    replication.isReplica() ? new EventBacklog(formerEvents.count(), List.of()) : events.backlog();
+            EventBacklog backlog = replication.isReplica()
+                    ? new EventBacklog(formerEvents.count() + resync.countSavedEvents(), List.of())
+                    : events.backlog();
             return call.reply().status(backlog.toString());
         } else if (!request.startsWith(CONFIRM)) {
             return Confirmations.outcome(call);
@@ -85,12 +92,13 @@ public final class MachineGuard implements ReplicationGuard {
     }
 
     @Override
-    public void beforeSnapshotLoad() {
-        formerEvents.beforeSnapshotLoad();
+    public ResyncGuard resync() {
+        return resync;
     }
 
     @Override
     public void onSynchronised() {
+        resync.onSynchronised();
         formerEvents.settle();
     }
 
@@ -109,6 +117,7 @@ public final class MachineGuard implements ReplicationGuard {
     public void onFsynced() {
         confirmations.check();
         if (aof.isEnabled() && aof.canShutDown()) {
+            resync.onStored();
             skippedWrite.onStored();
         }
     }

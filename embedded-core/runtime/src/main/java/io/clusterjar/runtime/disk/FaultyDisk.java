@@ -173,6 +173,11 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
+    public Appender createPrivate(String name) {
+        return new OpenAppender(name, disk.createPrivate(name));
+    }
+
+    @Override
     public Appender append(String name) {
         return new OpenAppender(name, disk.append(name));
     }

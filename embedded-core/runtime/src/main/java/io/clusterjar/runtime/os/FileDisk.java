@@ -22,6 +22,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -155,6 +156,21 @@ public final class FileDisk implements Disk {
     @Override
     public Appender create(String name) {
         return open(name, true);
+    }
+
+    @Override
+    public Appender createPrivate(String name) {
+        Path target = resolve(name);
+        if (DirectorySync.isPosix(target)) {
+            try {
+                Files.deleteIfExists(target);
+                Files.createFile(
+                        target, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            } catch (IOException e) {
+                throw failed("opening", name, e);
+            }
+        }
+        return create(name);
     }
 
     @Override

@@ -36,6 +36,8 @@ public enum ReasonCode {
     REPLICA_BEHIND,
     /** A replica lacks a write of its master. Match the master's version and modules, and resync it fully. */
     WRITE_SKIPPED,
+    /** A replica has saved its data before a full resync. Restore the file if it is needed, and remove it. */
+    DATA_REPLACED,
     /** Renew or correct a certificate or a login. */
     CREDENTIALS,
     /** Set the clocks. */

@@ -33,6 +33,7 @@ final class WatchedNode {
     private final ClusterTime time;
     private final NodeEvents events;
     private final @Nullable String directory;
+    private final @Nullable ResyncBackupReasons resyncBackups;
 
     private volatile @Nullable NodeSample latest;
     private volatile @Nullable DiskSpace diskSpace;
@@ -57,6 +58,9 @@ final class WatchedNode {
         directory = initial.directory();
         diskSpace = initial.diskSpace();
         lastSyncMonotonicMs = monotonicMs();
+        resyncBackups = directory == null || initial.clustered()
+                ? null
+                : new ResyncBackupReasons(monitor, server.name(), Path.of(directory));
         if (directory != null && !initial.clustered()) {
             try {
                 saved = SyncRecord.read(Path.of(directory));
@@ -155,7 +159,7 @@ final class WatchedNode {
     }
 
     /**
-     * Reads the disk space and saves the time of the last synchronisation.
+     * Reads the disk space and the names of the backups, and saves the time of the last synchronisation.
      *
      * @param closing true to save that time even if it was saved recently
      */
@@ -165,6 +169,9 @@ final class WatchedNode {
         }
         diskSpace = DiskSpace.of(directory);
         checkDirectory(Path.of(directory));
+        if (resyncBackups != null) {
+            resyncBackups.refresh();
+        }
         SyncRecord current = lastSync;
         if (!needsSave(current, closing || !latest().state().isLinkUp() ? TOLERANCE_MS : SAVE_INTERVAL_MS)) {
             return;

@@ -97,7 +97,8 @@ public final class KeyQueue implements AutoCloseable {
     List<String> problems() {
         return isOnReplica
                 ? List.of(node.name() + ": is a replica with " + size
-                        + " queued events, which its first resync deletes. Start it as a master to deliver them")
+                        + " queued events, which only a master delivers. Start it as a master, or restore the backup"
+                        + " that a full resync has moved them to")
                 : List.of();
     }
 

@@ -11,6 +11,7 @@ import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.Bytes;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +67,14 @@ public final class LargeValue {
             Supplier<ByteSource> file,
             ByteSource second,
             BiConsumer<UnreadEntry, LargeValue> handler) {
+        reader.intercept(diverter(file, second, handler));
+    }
+
+    /** Returns the interceptor that {@link #divert} installs. */
+    public static Predicate<UnreadEntry> diverter(
+            Supplier<ByteSource> file, ByteSource second, BiConsumer<UnreadEntry, LargeValue> handler) {
         RdbInput ahead = new RdbInput(second, bytes -> {});
-        reader.intercept(entry -> {
+        return entry -> {
             RdbInput in = entry.in();
             ahead.dialect(in.dialect());
             ahead.moduleTypes(in.moduleTypes());
@@ -79,7 +86,7 @@ public final class LargeValue {
             in.skip(ahead.offset() - in.offset());
             handler.accept(entry, value);
             return true;
-        });
+        };
     }
 
     /** Writes a value to an empty spool on that disk, which must stay open while the result is used. */

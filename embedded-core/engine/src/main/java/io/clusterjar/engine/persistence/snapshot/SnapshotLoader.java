@@ -14,12 +14,15 @@ import io.clusterjar.engine.persistence.rdb.LargeValue;
 import io.clusterjar.engine.persistence.rdb.RdbCompatibility;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.rdb.RdbReader;
+import io.clusterjar.engine.persistence.rdb.UnreadEntry;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.time.Timers;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.Keyspace;
 import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,15 @@ public final class SnapshotLoader {
          */
         void onLoaded(RdbLoader loader, @Nullable String failure);
     }
+
+    /**
+     * The input of {@link #verify}.
+     *
+     * @param file opens the RDB at its start, any number of times
+     * @param decodesValues false to check only the structure of all values, which is faster
+     * @param onKey observes each key, and must not consume its value
+     */
+    public record Verification(Supplier<ByteSource> file, boolean decodesValues, Consumer<UnreadEntry> onKey) {}
 
     private final NodeEnvironment env;
     private final Dataset dataset;
@@ -173,13 +185,13 @@ public final class SnapshotLoader {
     }
 
     /** Starts a {@link Mode#VERIFY} that checks only the structure of large values, because the old data is on the heap. */
-    public void verify(Supplier<ByteSource> file, RdbCompatibility rules, Callback onVerified) {
-        start(file.get(), file, Mode.VERIFY, rules, onVerified);
+    public void verify(Verification verification, RdbCompatibility rules, Callback onVerified) {
+        start(verification.file().get(), verification, Mode.VERIFY, rules, onVerified);
     }
 
     private void start(
             ByteSource newRdb,
-            @Nullable Supplier<ByteSource> file,
+            @Nullable Verification verification,
             Mode newMode,
             RdbCompatibility rules,
             Callback onLoaded) {
@@ -187,12 +199,12 @@ public final class SnapshotLoader {
             throw new IllegalStateException("an RDB is already being loaded");
         }
         rdb = newRdb;
-        lookahead = file == null ? null : file.get();
+        lookahead = verification == null ? null : verification.file().get();
         nestedCalls.runWhenIdle(new Runnable() {
             @Override
             public void run() {
                 if (rdb == newRdb) { // otherwise it was cancelled meanwhile
-                    startNow(newRdb, file, newMode, rules, onLoaded);
+                    startNow(newRdb, verification, newMode, rules, onLoaded);
                 }
             }
         });
@@ -200,7 +212,7 @@ public final class SnapshotLoader {
 
     private void startNow(
             ByteSource newRdb,
-            @Nullable Supplier<ByteSource> file,
+            @Nullable Verification verification,
             Mode newMode,
             RdbCompatibility rules,
             Callback onLoaded) {
@@ -227,8 +239,8 @@ public final class SnapshotLoader {
             target.log(env.log());
         }
         reader = new RdbReader(newRdb, target, limits, env.memory());
-        if (file != null && lookahead != null) {
-            LargeValue.divert(reader, file, lookahead, (entry, value) -> target.checkDatabase(entry.database()));
+        if (verification != null && lookahead != null) {
+            reader.intercept(verifier(verification, lookahead, target));
         }
         loader = target;
         callback = onLoaded;
@@ -236,6 +248,19 @@ public final class SnapshotLoader {
         if (loader != null) {
             conditions.refresh();
         }
+    }
+
+    private static Predicate<UnreadEntry> verifier(Verification verification, ByteSource lookahead, RdbLoader target) {
+        Predicate<UnreadEntry> skipsLarge = LargeValue.diverter(
+                verification.file(), lookahead, (entry, value) -> target.checkDatabase(entry.database()));
+        return entry -> {
+            verification.onKey().accept(entry);
+            if (verification.decodesValues()) {
+                return skipsLarge.test(entry);
+            }
+            entry.skip();
+            return true;
+        };
     }
 
     /** Completes the current load, if any, synchronously. */

@@ -52,6 +52,11 @@ public interface Disk extends AutoCloseable {
     /** Creates or truncates a file and opens it for writing. */
     Appender create(String name);
 
+    /** Like {@link #create}, for a file that only its owner can read, if the file system has POSIX permissions. */
+    default Appender createPrivate(String name) {
+        return create(name);
+    }
+
     /** Opens a file for appending, and creates it if it is missing. */
     Appender append(String name);
 

@@ -8,7 +8,9 @@ import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.persistence.rdb.RdbWriter;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.profile.ServerProfile;
+import io.clusterjar.engine.site.events.EventKeys;
 import io.clusterjar.engine.store.KeyEntry;
+import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
 
 /**
@@ -17,13 +19,25 @@ import java.io.UncheckedIOException;
  */
 public final class BackupWriter implements KeyspaceWriter {
     private final RdbWriter out;
+    private final boolean withEvents;
 
-    private BackupWriter(RdbWriter out) {
+    private BackupWriter(RdbWriter out, boolean withEvents) {
         this.out = out;
+        this.withEvents = withEvents;
     }
 
     /** Starts a snapshot. {@code snapshots} must be idle. */
     public static void start(Engine engine, SnapshotWriter snapshots, RdbSink sink, SnapshotWriter.Callback onWritten) {
+        start(engine, snapshots, sink, false, onWritten);
+    }
+
+    /** Starts a snapshot that can include the queued events, for a node that is about to discard them. */
+    static void start(
+            Engine engine,
+            SnapshotWriter snapshots,
+            RdbSink sink,
+            boolean withEvents,
+            SnapshotWriter.Callback onWritten) {
         NodeEnvironment env = engine.env();
         ServerProfile profile = env.config().profile();
         long nowMs = env.clock().nowMs();
@@ -36,7 +50,7 @@ public final class BackupWriter implements KeyspaceWriter {
             onWritten.onWritten(e);
             return;
         }
-        snapshots.start(SnapshotWriter.Task.BACKUP, new BackupWriter(out), onWritten);
+        snapshots.start(SnapshotWriter.Task.BACKUP, new BackupWriter(out, withEvents), onWritten);
     }
 
     @Override
@@ -51,7 +65,8 @@ public final class BackupWriter implements KeyspaceWriter {
 
     @Override
     public void entry(KeyEntry entry) {
-        if (!ReservedKeys.contains(entry.key())) {
+        byte[] key = entry.key();
+        if (!ReservedKeys.contains(key) || (withEvents && Bytes.startsWith(key, 0, key.length, EventKeys.PREFIX))) {
             out.entry(entry);
         }
     }

@@ -4,6 +4,7 @@ import io.clusterjar.engine.command.Call;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.command.KeyEvent;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.protocol.Args;
 import io.clusterjar.engine.store.Database;
 import io.clusterjar.engine.util.Bytes;
@@ -35,6 +36,7 @@ final class IndexWrites {
             throw new CommandError("Cannot create index on db != 0");
         }
         String name = call.args().text(1);
+        dropIfOutdated(call, name);
         if (!indexes.hasIndex(name)) {
             indexes.create(call, Schema.parse(name, call.args().texts(2)));
             Requests.propagateAs(call, "_FT._CREATEIFNX");
@@ -42,6 +44,19 @@ final class IndexWrites {
             throw new SearchError(ErrorCode.INDEX_EXISTS, "Index already exists");
         }
         return call.reply().ok();
+    }
+
+    /** An edge replica keeps its indexes through a full resync, so it can have one that its master defines anew. */
+    private void dropIfOutdated(Call call, String name) {
+        ServerConfig config = indexes.context().config();
+        boolean keepsIndexes = config.protectsData() && config.siteCopies() == 0;
+        Index index = keepsIndexes && call.mustObey() && indexes.hasIndex(name) ? indexes.find(name) : null;
+        if (index != null) {
+            Schema received = Schema.parse(name, call.args().texts(2));
+            if (!received.statements().equals(index.schema().statements())) {
+                indexes.drop(index);
+            }
+        }
     }
 
     CallOutcome alter(Call call, Strictness strictness) {
