@@ -8,6 +8,7 @@ import io.clusterjar.engine.command.Reply;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigRewriter;
 import io.clusterjar.engine.config.ConfigSource;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.AccessControl;
 import io.clusterjar.engine.core.CommandTable;
 import io.clusterjar.engine.core.DatasetLoader;
@@ -36,9 +37,14 @@ final class ConfigCommands {
         reply.map(values.size());
         values.forEach((name, value) -> {
             reply.bulk(name);
-            reply.bulk(value);
+            reply.bulk(value.isEmpty() || !isHidden(call.config(), name) ? value : "(redacted)");
         });
         return reply.done();
+    }
+
+    /** An edge machine shows no password, because each of them can be its login to a central server. */
+    private static boolean isHidden(ServerConfig config, String name) {
+        return config.protectsData() && ServerConfig.isSensitive(name) && config.find(name) != ConfigKey.MASTERUSER;
     }
 
     static CallOutcome set(NodeRole role, Call call) {
