@@ -7,6 +7,7 @@ import io.clusterjar.edge.internal.client.SessionPool;
 import io.clusterjar.edge.internal.cluster.ClusterMember;
 import io.clusterjar.edge.internal.cluster.ClusterSettings;
 import io.clusterjar.edge.internal.cluster.TransferCalls;
+import io.clusterjar.edge.internal.machine.ClientPort;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.outbox.OutboxService;
 import io.clusterjar.edge.internal.outbox.OutboxSettings;
@@ -82,9 +83,15 @@ public final class EdgeRedis implements AutoCloseable {
         return client;
     }
 
-    /** Returns the port for clients. */
+    /**
+     * Returns the port for clients. A single machine without {@link EdgeRedisBuilder#port} and {@link
+     * EdgeRedisBuilder#bind} has none until the first call, which opens a free port on loopback. That port stays the
+     * same when the node restarts. Every local process can use it, unless the machine has a login.
+     *
+     * @throws io.clusterjar.DeploymentClosedException if the machine is closed and never had a port
+     */
     public int port() {
-        return machine.nodes().get(0).clientAddress().port();
+        return ClientPort.open(machine);
     }
 
     /**

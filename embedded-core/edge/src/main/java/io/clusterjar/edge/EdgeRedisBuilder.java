@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -62,6 +63,7 @@ public final class EdgeRedisBuilder {
     private @Nullable String bind;
     private int port;
     private @Nullable String password;
+    private @Nullable String defaultPassword;
     private @Nullable TlsFiles tls;
     private ServerVersion version = ServerVersion.REDIS_7_2;
     private @Nullable Path aclFile;
@@ -104,7 +106,10 @@ public final class EdgeRedisBuilder {
         return this;
     }
 
-    /** Sets the port for clients. By default a free port is chosen, which {@link EdgeRedis#port()} returns. */
+    /**
+     * Sets the port for clients. By default a single machine has none until {@link EdgeRedis#port()} opens a free one.
+     * With {@link #bind}, it opens a free one at the start.
+     */
     public EdgeRedisBuilder port(int port) {
         if (port < 1 || port > MAX_PORT) {
             throw new IllegalArgumentException("port=" + port + " is not within 1 to " + MAX_PORT);
@@ -120,6 +125,12 @@ public final class EdgeRedisBuilder {
         }
         this.password = password;
         return this;
+    }
+
+    /** Returns a random password, which applies if a single machine starts with neither a port nor a login. */
+    String generateDefaultPassword() {
+        defaultPassword = UUID.randomUUID().toString();
+        return defaultPassword;
     }
 
     /**
@@ -264,7 +275,7 @@ public final class EdgeRedisBuilder {
     }
 
     private Machine startStandalone() {
-        Supplier<Machine> start = () -> MachineLauncher.start(settings(), this::runRestore);
+        Supplier<Machine> start = () -> MachineLauncher.start(settings(), defaultPassword, this::runRestore);
         return restore == null ? start.get() : restore.load(start);
     }
 
@@ -320,8 +331,7 @@ public final class EdgeRedisBuilder {
      *
      * <p>The outbox stores the addresses of up to 15 other nodes of a cluster, so it still delivers when
      * {@code central} is gone, also after a restart. A batch ends at 500 events or 256 KiB, and retries are at most 5
-     * seconds apart. The queue of {@link Outbox#add} has its own node, which listens on loopback with a random
-     * password.
+     * seconds apart. The queue of {@link Outbox#add} has its own node, which opens no port.
      *
      * @param central a master, or any node of a cluster
      * @param stream the key of the stream. Several machines may share one.

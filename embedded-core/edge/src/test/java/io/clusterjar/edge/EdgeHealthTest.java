@@ -70,7 +70,7 @@ class EdgeHealthTest {
 
     @Test
     void shouldBeReadyFromStartUntilClose() {
-        EdgeRedis edge = builder().start();
+        EdgeRedis edge = builder().bind("127.0.0.1").start();
         int port = edge.port();
         try (edge) {
             assertThat(edge.health()).hasToString("ready");

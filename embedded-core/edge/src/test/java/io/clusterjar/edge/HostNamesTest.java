@@ -54,7 +54,8 @@ class HostNamesTest {
     void shouldServeWhileTheUpstreamIsLookedUpAndReconnectWithTheLastAnswer() throws InterruptedException {
         EdgeRedisBuilder options = EdgeRedis.builder(directory);
         try (EmbeddedRedis central = EmbeddedRedis.builder().start();
-                EdgeRedis edge = withNameServer(MachineLauncher.start(options.settings(), config -> {}), options)) {
+                EdgeRedis edge =
+                        withNameServer(MachineLauncher.start(options.settings(), null, config -> {}), options)) {
             central.initialMaster().execute("SET", "price", "8");
             edge.client().set("price", "7");
             edge.machine()
@@ -90,7 +91,8 @@ class HostNamesTest {
         try (EmbeddedRedis central = EmbeddedRedis.builder().start()) {
             EdgeRedisBuilder options = EdgeRedis.builder(directory)
                     .outbox(Upstream.at("central.test", central.initialMaster().port()), "events");
-            try (EdgeRedis edge = withNameServer(MachineLauncher.start(options.settings(), config -> {}), options)) {
+            try (EdgeRedis edge =
+                    withNameServer(MachineLauncher.start(options.settings(), null, config -> {}), options)) {
                 edge.outbox().add(Map.of("item", "tea"));
                 lookups.take().accept(List.of());
                 awaitReason(edge, "the name central.test does not resolve");

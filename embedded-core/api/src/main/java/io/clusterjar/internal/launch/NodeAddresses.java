@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The current, next and former addresses of a {@link ManagedNode}. Changed only at safepoints. */
 public final class NodeAddresses {
     /** The address for the next start. A chosen port is kept. */
-    private Address startAddress;
+    private volatile Address startAddress;
 
     private volatile Address address;
     /** The addresses that the node has left since the last reset. */
@@ -75,7 +75,7 @@ public final class NodeAddresses {
         return hasAddress() ? startAddress : address;
     }
 
-    /** Sets the address of the next start. The node must be down. Port 0 selects a free port. */
+    /** Sets the address of the next start. The node must be down, or listen there. Port 0 selects a free port. */
     public void moveTo(Address next) {
         if (!wasAt(address)) {
             formerAddresses = Stream.concat(formerAddresses.stream(), Stream.of(address.connectable(), announced()))

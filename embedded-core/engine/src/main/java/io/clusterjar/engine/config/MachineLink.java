@@ -24,6 +24,16 @@ public final class MachineLink {
 
     private volatile @Nullable Handler handler;
     private volatile String announcedIp = "";
+    private volatile boolean defersFreePort;
+
+    /** Makes a node that starts without a port open none, instead of a free one. Setting the parameter opens it. */
+    public void deferFreePort() {
+        defersFreePort = true;
+    }
+
+    public boolean defersFreePort() {
+        return defersFreePort;
+    }
 
     /** Sets the IP address that nodes without {@code cluster-announce-ip} announce, or an empty string for none. */
     public void announce(String ip) {

@@ -3,6 +3,7 @@ package io.clusterjar.engine.node;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ConfigListener;
 import io.clusterjar.engine.config.InvalidConfigException;
+import io.clusterjar.engine.config.MachineLink;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.ClientAcceptor;
 import io.clusterjar.engine.port.net.Address;
@@ -40,6 +41,8 @@ public final class ClientListeners implements ConfigListener {
     private final Address initialAddress;
     private final Map<ConfigKey, String> initialSettings = new EnumMap<>(ConfigKey.class);
     private Address address;
+    /** The group that an edge machine has not opened yet, or null. */
+    private @Nullable ListenerGroup deferred;
 
     /**
      * One address in {@code bind}.
@@ -80,7 +83,7 @@ public final class ClientListeners implements ConfigListener {
      *
      * @param config updated in place: {@code bind} becomes the node's address if it does not cover it, and
      *     {@code port}, or {@code tls-port} if that is 0, becomes the bound port
-     * @param at the node's address; port 0 selects a free port
+     * @param at the node's address; port 0 selects a free port, or none after {@link MachineLink#deferFreePort}
      * @throws UncheckedIOException if an address cannot be bound
      */
     public ClientListeners(Net net, ServerConfig config, Address at, ClientAcceptor acceptor) {
@@ -100,9 +103,9 @@ public final class ClientListeners implements ConfigListener {
         if (socketOnly) {
             initialAddress = at;
         } else if (config.integer(ConfigKey.PORT) == 0) {
-            initialAddress = tls.openInitial(at);
+            initialAddress = openOrDefer(tls, at);
         } else {
-            initialAddress = plain.openInitial(at);
+            initialAddress = openOrDefer(plain, at);
             if (config.integer(ConfigKey.TLS_PORT) != 0) {
                 for (BindAddress each : BindAddress.of(config)) {
                     tls.open(each, !each.optional());
@@ -118,6 +121,21 @@ public final class ClientListeners implements ConfigListener {
             initialSettings.put(key, config.text(key));
             config.onChange(key, this);
         }
+    }
+
+    private Address openOrDefer(ListenerGroup group, Address at) {
+        MachineLink machine = config.machineLink();
+        if (at.port() != 0 || machine == null || !machine.defersFreePort()) {
+            return group.openInitial(at);
+        }
+        deferred = group;
+        config.set(group.portKey, 0);
+        return at;
+    }
+
+    /** Returns true until an edge machine opens its port. */
+    boolean isDeferred() {
+        return deferred != null;
     }
 
     @Override
@@ -206,7 +224,7 @@ public final class ClientListeners implements ConfigListener {
 
     /** Returns the acceptor for connections to {@link #address()}. */
     public Net.StreamAcceptor acceptor() {
-        return (config.integer(ConfigKey.PORT) == 0 ? tls : plain).acceptor;
+        return (deferred != null ? deferred : config.integer(ConfigKey.PORT) == 0 ? tls : plain).acceptor;
     }
 
     /** Returns a copy of {@code initial} with the ports and bind addresses that were first opened. */
@@ -255,6 +273,9 @@ public final class ClientListeners implements ConfigListener {
     private void onRebound(boolean moved, String error) {
         if (!moved) {
             throw new InvalidConfigException(error);
+        }
+        if (deferred != null && config.integer(deferred.portKey) != 0) {
+            deferred = null;
         }
         int plainPort = config.integer(ConfigKey.PORT);
         int port = plainPort != 0 ? plainPort : config.integer(ConfigKey.TLS_PORT);

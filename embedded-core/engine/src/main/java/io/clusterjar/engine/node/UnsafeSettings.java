@@ -30,7 +30,7 @@ final class UnsafeSettings {
             found.add("does not confirm its replies, because it is a replica. Send REPLICAOF NO ONE, or restart it with"
                     + " replicaOf (--replica-of)");
         }
-        if (!ClientListeners.listensOnTcp(config)) {
+        if (!ClientListeners.listensOnTcp(config) && !parts.listeners.isDeferred()) {
             found.add("accepts no TCP connections. Set the parameters bind and port again");
         } else if (isExposed(parts) && !requiresCertificates(config)) {
             for (User user : parts.engine.access().users().all()) {

@@ -41,7 +41,9 @@ final class SiteAccess implements NodeAccess {
 
     @Override
     public Reply call(Address node, Duration timeout, byte[]... command) throws IOException {
-        Server target = deployment.serverRegistry().nodeAt(node).orElse(null);
+        Server target = node.port() == 0 // a single machine, which may have opened its port since
+                ? origin
+                : deployment.serverRegistry().nodeAt(node).orElse(null);
         if (target == null || !deployment.query(() -> isReachable(target))) {
             throw new IOException("unreachable");
         }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the nodes of a machine with production defaults. */
 public final class MachineLauncher {
@@ -20,23 +21,29 @@ public final class MachineLauncher {
 
     /** Starts one standalone node that sets damaged files aside, although it has no master to recover from. */
     public static Machine startContinuingAfterDamage(MachineSettings settings) {
-        return start(settings, ServerConfig::continueAfterDamage, config -> {});
+        return start(settings, null, ServerConfig::continueAfterDamage, config -> {});
     }
 
     /**
      * Starts one standalone node.
      *
+     * @param defaultPassword the password if the user has set neither a port nor a login, or null for none
      * @param beforeStart receives the node's checked configuration, before the directory is locked or changed
      */
-    public static Machine start(MachineSettings settings, Consumer<ServerConfig> beforeStart) {
-        return start(settings, config -> {}, beforeStart);
+    public static Machine start(
+            MachineSettings settings, @Nullable String defaultPassword, Consumer<ServerConfig> beforeStart) {
+        return start(settings, defaultPassword, config -> {}, beforeStart);
     }
 
     private static Machine start(
-            MachineSettings settings, Consumer<ServerConfig> completion, Consumer<ServerConfig> beforeStart) {
+            MachineSettings settings,
+            @Nullable String defaultPassword,
+            Consumer<ServerConfig> completion,
+            Consumer<ServerConfig> beforeStart) {
         DataDirectory.check(settings, false);
         ProductionConfig production = new ProductionConfig(settings);
         EmbeddedRedisBuilder builder = configure(EmbeddedRedis.builder(), settings, production);
+        Handles.settings(builder).addCompletion(resolved -> ClientPort.configure(resolved, defaultPassword));
         Handles.settings(builder).addCompletion(resolved -> completion.accept(resolved.config()));
         DeploymentSpec spec = builder.spec();
         beforeStart.accept(production.config());

@@ -69,10 +69,11 @@ final class NodeEvents {
             return;
         }
         if (!started) {
+            String place = sample.address().endsWith(":0") ? " without a port" : " on " + sample.address();
             monitor.info(
                     EdgeEvent.Type.NODE_STARTED,
                     node,
-                    (restarts ? "restarted" : "started") + " on " + sample.address() + " as " + current + ", with "
+                    (restarts ? "restarted" : "started") + place + " as " + current + ", with "
                             + state.status().keys() + " keys");
         } else if (state.clustered()
                 && state.isMaster()

@@ -2,7 +2,9 @@ package io.clusterjar.edge.internal.options;
 
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.edge.EdgeRedis;
+import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
+import io.clusterjar.edge.internal.machine.ClientPort;
 import io.clusterjar.edge.internal.machine.Machine;
 import io.clusterjar.edge.internal.machine.UpstreamSettings;
 import java.lang.reflect.InvocationTargetException;
@@ -12,8 +14,16 @@ import java.lang.reflect.Method;
 public final class EdgeHandles {
     private EdgeHandles() {}
 
+    /** Opens the client port, so that the deployment's addresses are valid. */
     public static RedisDeployment deployment(EdgeRedis edge) {
-        return ((Machine) call(edge, "machine")).handle();
+        Machine machine = (Machine) call(edge, "machine");
+        ClientPort.open(machine);
+        return machine.handle();
+    }
+
+    /** Returns a random password, which applies if a single machine starts with neither a port nor a login. */
+    public static String generateDefaultPassword(EdgeRedisBuilder builder) {
+        return (String) call(builder, "generateDefaultPassword");
     }
 
     public static UpstreamSettings settings(Upstream upstream) {

@@ -16,15 +16,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The private node of an outbox. It listens on loopback, with a password that is never revealed. It starts on first
- * use, and a failed start is repeated by a later use. After damage it starts with the events before it, and the health
- * has a reason for as long as the damaged files exist. Thread-safe.
+ * The private node of an outbox. It opens no port. It starts on first use, and a failed start is repeated by a later
+ * use. After damage it starts with the events before it, and the health has a reason for as long as the damaged files
+ * exist. Thread-safe.
  */
 final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
     static final String NODE = "node-1";
@@ -60,7 +59,7 @@ final class OutboxStorage implements EventQueue.NodeSource, AutoCloseable {
                 Storage.directory(directory),
                 null,
                 0,
-                UUID.randomUUID().toString(),
+                null,
                 null,
                 owner.version(),
                 List.of(),
