@@ -254,6 +254,11 @@ public final class ServerConfig {
         return protectsData;
     }
 
+    /** Returns true for the node of an edge machine without peers. Its master, if any, is a central server. */
+    public boolean isSingleMachine() {
+        return protectsData && siteCopies == 0 && !flag(ConfigKey.CLUSTER_ENABLED);
+    }
+
     /** Lets an edge node start with what precedes the damage in its files, although no other node has the rest. */
     public void continueAfterDamage() {
         continuesAfterDamage = true;

@@ -41,6 +41,12 @@ final class MasterLink implements StreamHandler {
     /** The same for a replica with a guard, whose replies list nodes. */
     private static final int MAX_GUARD_LINE_BYTES = 4096;
 
+    /** The same for the reply to {@code HELLO}, which lists the master's modules. */
+    private static final int MAX_IDENTITY_BYTES = 16 * 1024;
+
+    /** The prefix of the failure reason when the master of an edge machine without peers is a cluster node. */
+    static final String CLUSTER_REFUSED = "The upstream server is a cluster node";
+
     /** The prefix of the failure reason when the master rejects {@code AUTH}. */
     static final String AUTH_FAILED = "Unable to AUTH to MASTER: ";
 
@@ -167,6 +173,7 @@ final class MasterLink implements StreamHandler {
 
     private final StringBuilder line = new StringBuilder();
     private State state = State.CONNECTING;
+    private MasterIdentity identity = MasterIdentity.UNKNOWN;
     private @Nullable String masterId;
     private long masterOffset;
     private @Nullable RdbReceiver rdbReceiver;
@@ -196,6 +203,10 @@ final class MasterLink implements StreamHandler {
 
     Address master() {
         return master;
+    }
+
+    MasterIdentity identity() {
+        return identity;
     }
 
     Stream stream() {
@@ -368,7 +379,8 @@ final class MasterLink implements StreamHandler {
 
     private void onHandshakeData(Stream from, byte[] bytes, int offset, int length) {
         handshake.onData(from, bytes, offset, length);
-        int limit = owner.guard() == null ? MAX_LINE_BYTES : MAX_GUARD_LINE_BYTES;
+        int unguardedLimit = owner.config().isSingleMachine() ? MAX_IDENTITY_BYTES : MAX_LINE_BYTES;
+        int limit = owner.guard() == null ? unguardedLimit : MAX_GUARD_LINE_BYTES;
         if (state == State.HANDSHAKE && handshake.bufferedBytes() > limit) {
             drop("line of more than " + limit + " bytes from master " + master);
         }
@@ -409,6 +421,8 @@ final class MasterLink implements StreamHandler {
         LAST_OPTION,
         FIRST_OF_GUARD,
         SECOND_OF_GUARD,
+        HELLO,
+        INFO,
         PSYNC
     }
 
@@ -435,14 +449,37 @@ final class MasterLink implements StreamHandler {
             case MASTER_ID -> onMasterIdReply(reply);
             case OPTION -> {} // an old master may not know the option
             case LAST_OPTION, FIRST_OF_GUARD, SECOND_OF_GUARD -> continueAfter(step, text(reply));
+            case HELLO -> onHelloReply(reply);
+            case INFO -> onIdentified(MasterIdentity.ofInfo(reply));
             case PSYNC -> onPsyncReply(reply);
         }
     }
 
-    /** Sends {@code PSYNC}, after the requests of the guard. */
+    private void onHelloReply(RespValue reply) {
+        if (reply instanceof RespValue.ErrorReply) {
+            request(Step.INFO, "INFO", "cluster");
+        } else {
+            onIdentified(MasterIdentity.ofHello(reply));
+        }
+    }
+
+    private void onIdentified(MasterIdentity found) {
+        identity = found;
+        if (found.isCluster()) {
+            drop(CLUSTER_REFUSED + ", which has only the keys of its own slots. The replica keeps its data. Name a"
+                    + " standalone server in replicaOf(..), clusterjar.edge.replica-of, --replica-of or replicaof");
+        } else {
+            request(Step.PSYNC, psync());
+        }
+    }
+
+    /** Sends {@code PSYNC}, after the requests of an edge node. */
     private void continueAfter(Step step, String reply) {
         ReplicationGuard.Replica guard = owner.guard();
-        if (guard != null && step == Step.LAST_OPTION) {
+        if (owner.config().isSingleMachine()) {
+            request(Step.HELLO, "HELLO", "2");
+            return;
+        } else if (guard != null && step == Step.LAST_OPTION) {
             request(Step.FIRST_OF_GUARD, guard.firstRequest().toArray(new String[0]));
             return;
         } else if (guard != null) {

@@ -90,10 +90,12 @@ final class MasterLinkLog {
                 || reason.startsWith("Waiting for the other copies");
     }
 
-    /** Logs the end of a link. The replica retries every second, so an authentication failure warns only once. */
+    /** Logs the end of a link. The replica retries every second, so a refusal warns only once. */
     void lost(String reason, boolean wasConnected) {
-        boolean denied =
-                reason.startsWith(MasterLink.AUTH_FAILED) || reason.contains("NOAUTH") || reason.contains("NOPERM");
+        boolean denied = reason.startsWith(MasterLink.AUTH_FAILED)
+                || reason.startsWith(MasterLink.CLUSTER_REFUSED)
+                || reason.contains("NOAUTH")
+                || reason.contains("NOPERM");
         if (denied && !reason.equals(authFailure)) {
             authFailure = reason;
             log.warning(reason);

@@ -76,6 +76,10 @@ public final class ReplicationCommands implements CommandGroup {
         if (!replication.isReplica()) {
             throw new CommandError("ERR PSYNC FAILOVER can't be sent to a master.");
         }
+        if (env.config().isSingleMachine()) {
+            throw new CommandError("ERR An edge machine does not take over from its master. Use FAILOVER TO with"
+                    + " another replica");
+        }
         if (!id.equalsIgnoreCase(replication.replState().id())) {
             throw new CommandError("ERR PSYNC FAILOVER replid must match my replid.");
         }

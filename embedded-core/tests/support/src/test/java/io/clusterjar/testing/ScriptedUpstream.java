@@ -41,7 +41,7 @@ public final class ScriptedUpstream implements AutoCloseable {
         link.setSoTimeout(TIMEOUT_MS);
         BufferedReader in = new BufferedReader(new InputStreamReader(link.getInputStream(), ISO_8859_1));
         for (String line = in.readLine(); !line.equals("PSYNC"); line = in.readLine()) {
-            if (line.equals("PING") || line.equals("REPLCONF")) {
+            if (line.equals("PING") || line.equals("REPLCONF") || line.equals("HELLO")) {
                 link.getOutputStream().write("+OK\r\n".getBytes(ISO_8859_1));
             }
         }
