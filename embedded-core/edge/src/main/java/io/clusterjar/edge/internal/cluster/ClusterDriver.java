@@ -34,6 +34,9 @@ final class ClusterDriver {
     /** The time for which a site must be settled before a {@link SettledSite} replaces most observations. */
     static final long SETTLING_MS = 10_000;
 
+    /** The time after which an unused connection leads to an address that no machine has any more. */
+    private static final long IDLE_CONNECTION_MS = 2 * SettledSite.MAX_AGE_MS;
+
     private static final long RETRY_MS = 1000;
     /** Redis abandons a manual failover after five seconds. */
     private static final long FAILOVER_RETRY_MS = 6000;
@@ -55,6 +58,7 @@ final class ClusterDriver {
     private final ResizeDriver resizes;
     private final TwinCheck twins;
     private final OwnAddress address;
+    private final AddressProblems addressProblems;
     /** The time before which a step is not repeated. */
     private final Map<StepKey, Long> retryAtMs = new HashMap<>();
     /** The time from which every plan has contained a step. */
@@ -87,6 +91,7 @@ final class ClusterDriver {
         resizes = new ResizeDriver(settings, access, nodeTimeoutMs);
         twins = new TwinCheck(settings, nodes, access, nodeTimeoutMs);
         address = new OwnAddress(settings, nodes, access);
+        addressProblems = new AddressProblems(address, nodes, access);
         servedAtMs = access.nowMs() - 2 * nodeTimeoutMs - 1; // a machine that starts has no failover to wait for
         confirmedAtMs = access.nowMs();
     }
@@ -99,7 +104,9 @@ final class ClusterDriver {
             return IDLE_PERIOD_MS;
         }
         settled = null;
+        access.closeIdle(IDLE_CONNECTION_MS);
         address.update(own);
+        listener.onRedirects(addressProblems.redirects()); // before an admission can make the machine ready
         if (address.mayJoin() && !mark(Peer.State.ACTIVE)) {
             listener.onRemoved("this machine was removed from the cluster");
             return IDLE_PERIOD_MS;
@@ -118,7 +125,9 @@ final class ClusterDriver {
         }
         listener.onMissing(seen.missing());
         Map<Address, Server> local = findOwnNodes(seen);
-        Reason obstacle = address.check(seen, local);
+        Reason obstacle = addressProblems.check(seen, local);
+        Reason redirects = addressProblems.redirects();
+        listener.onRedirects(redirects);
         Plan plan = plan(seen, local, obstacle);
         Reason misaddressed = obstacle != null ? obstacle : address.warning();
         listener.onAddresses(Objects.equals(misaddressed, plan.pending()) ? null : misaddressed);
@@ -138,7 +147,7 @@ final class ClusterDriver {
             pending = state;
             changedAtMs = access.nowMs();
         }
-        boolean healthy = report(seen, local) && misaddressed == null;
+        boolean healthy = report(seen, local) && misaddressed == null && redirects == null;
         if (healthy && plan.steps().isEmpty() && access.nowMs() - changedAtMs >= SETTLING_MS) {
             settled = new SettledSite(seen, local, access);
         }
@@ -152,9 +161,11 @@ final class ClusterDriver {
         if (obstacle != null && (local.isEmpty() || !seen.isFounded())) {
             return Plan.waiting(obstacle);
         }
-        return local.isEmpty()
-                ? Plan.waiting(ServiceProblems.ownAbsence(seen, nodes.stream().anyMatch(Server::isRunning)))
-                : Planner.plan(seen, settings.replicas());
+        if (local.isEmpty()) {
+            boolean isRunning = nodes.stream().anyMatch(Server::isRunning);
+            return Plan.waiting(addressProblems.excuse(ServiceProblems.ownAbsence(seen, isRunning)));
+        }
+        return Planner.plan(seen, settings.replicas());
     }
 
     /** Passes the problems to the listener, and returns true if there are none and all nodes have answered. */

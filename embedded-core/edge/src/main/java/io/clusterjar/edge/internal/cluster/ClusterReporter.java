@@ -100,6 +100,11 @@ final class ClusterReporter implements DriverListener {
     }
 
     @Override
+    public void onRedirects(@Nullable Reason problem) {
+        report("redirects", Impact.NOT_READY, problem);
+    }
+
+    @Override
     public void onClocks(@Nullable Reason problem) {
         report("clocks", Impact.DEGRADED, problem);
     }

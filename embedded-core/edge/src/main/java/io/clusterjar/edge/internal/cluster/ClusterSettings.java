@@ -1,12 +1,14 @@
 package io.clusterjar.edge.internal.cluster;
 
 import io.clusterjar.engine.port.net.Address;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options that all machines of a cluster share. Immutable.
@@ -99,12 +101,20 @@ public record ClusterSettings(List<Address> peers, int machines, int replicas, i
 
     /** Returns the addresses to which the peers resolve now, and adds each failure to {@code missing}. */
     Set<Address> resolve(NodeAccess access, List<MissingPeer> missing) throws InterruptedException {
+        return resolve(access, missing, null);
+    }
+
+    /** Does the same, but takes {@code preferred} from a name that has it among several addresses. */
+    Set<Address> resolve(NodeAccess access, List<MissingPeer> missing, @Nullable Address preferred)
+            throws InterruptedException {
         List<List<String>> answers =
                 access.resolve(peers.stream().map(Address::host).toList(), NAME_WAIT_MS);
         Set<Address> resolved = new LinkedHashSet<>();
         for (int i = 0; i < peers.size(); i++) {
             Address peer = peers.get(i);
-            List<String> all = answers.get(i);
+            List<String> all = answers.get(i).stream()
+                    .sorted(Comparator.comparing(ip -> preferred == null || !ip.equals(preferred.host())))
+                    .toList();
             if (all.isEmpty()) {
                 missing.add(
                         new MissingPeer(peer.host(), MissingPeer.Cause.UNRESOLVED, peer.host() + " does not resolve"));

@@ -27,6 +27,9 @@ interface DriverListener {
     /** Called after each observation with an address that nodes or clients cannot reach, or null. */
     default void onAddresses(@Nullable Reason problem) {}
 
+    /** Called in each round with the reason why clients on other hosts cannot follow redirects, or null. */
+    default void onRedirects(@Nullable Reason problem) {}
+
     /** Called in each round with a difference between the machines' clocks, or null. */
     default void onClocks(@Nullable Reason problem) {}
 

@@ -53,6 +53,9 @@ interface NodeAccess extends AutoCloseable {
         }
     }
 
+    /** Closes the connections that have had no call for {@code idleMs}. A later call opens a new one. */
+    default void closeIdle(long idleMs) {}
+
     /** Returns a monotonic time. */
     long nowMs();
 

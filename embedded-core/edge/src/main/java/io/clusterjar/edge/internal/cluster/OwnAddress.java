@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +27,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which address a machine announces: the entry of the peers at which its own nodes answer. Neither {@code bind}
  * nor the interfaces identify that address, because a host can have several, or be behind NAT. If its name resolves
- * differently on the other machines, it announces the address that they resolve. Loopback is never announced, and
- * {@code cluster-announce-ip} takes precedence. Used by one thread at a time.
+ * differently on the other machines, it announces the address that they resolve. It keeps an address while its name has
+ * that address and its nodes answer there. Loopback is never announced, and {@code cluster-announce-ip} takes
+ * precedence. Used by one thread at a time.
  */
 final class OwnAddress {
+    /** The pause before a guess that has cost a timeout is dialled again. */
+    private static final long GUESS_PAUSE_MS = 60_000;
+
+    /** The time from which a failed attempt counts as a timeout. An unreachable host can be reported earlier. */
+    private static final long SLOW_MS = 500;
+
     private final ClusterSettings settings;
     private final List<Server> nodes;
     private final NodeAccess access;
@@ -38,14 +46,19 @@ final class OwnAddress {
 
     private final boolean isConfigured;
     private final boolean bindsOneIp;
+    /** The time of each recent timeout. */
+    private final Map<Address, Long> timedOutAtMs = new HashMap<>();
+
     private @Nullable Address announced;
     private boolean announcedIsOnThisHost;
-    /** The entry of this machine that another one has listed too. */
+    /** The address of this machine that another one has listed. */
     private @Nullable Address confirmed;
 
     private @Nullable Reason obstacle;
     private @Nullable Reason warning;
     private boolean mayJoin;
+    private boolean isMember;
+    private boolean hasRemotePeer;
 
     OwnAddress(ClusterSettings settings, List<Server> nodes, NodeAccess access) {
         this.settings = settings;
@@ -56,7 +69,6 @@ final class OwnAddress {
         link = config.machineLink();
         isConfigured = !configured.isEmpty();
         bindsOneIp = configured.equals(config.text(ConfigKey.BIND));
-        mayJoin = link == null;
     }
 
     /**
@@ -68,15 +80,22 @@ final class OwnAddress {
         if (link == null) {
             return;
         }
+        Address before = announced;
+        if (announced != null && announcedIsOnThisHost && !Hosts.isOnThisHost(announced)) {
+            announced = null;
+            access.closeIdle(0); // each connection from the lost address would cost a timeout
+        }
+        timedOutAtMs.values().removeIf(thenMs -> access.nowMs() - thenMs >= GUESS_PAUSE_MS);
         List<Presence> own = OwnNodes.presences(nodes);
         List<MissingPeer> unresolved = new ArrayList<>();
-        Set<Address> peers = settings.resolve(access, unresolved);
+        Set<Address> peers = settings.resolve(access, unresolved, announced);
+        hasRemotePeer = hasOtherHost(peers);
         List<Address> entries = peers.stream()
                 .filter(peer -> peer.port() == nodes.get(0).clientAddress().port())
                 .toList();
         Address loopback =
                 entries.stream().filter(Hosts::isLoopback).findFirst().orElse(null);
-        boolean listsLoopback = loopback != null && hasOtherHost(peers);
+        boolean listsLoopback = loopback != null && hasRemotePeer;
         Address found = bindsOneIp && !listsLoopback ? null : search(entries, own);
         Address reached = found == null || isConfigured ? found : askOthers(found, peers, own);
 
@@ -85,17 +104,20 @@ final class OwnAddress {
         obstacle = null;
         if (isOnLoopback && !isUsable(reached)) {
             obstacle = warning;
-        } else if (isUsable(reached) || bindsOneIp || (unresolved.isEmpty() && !hasOtherHost(peers))) {
+        } else if (isUsable(reached) || bindsOneIp || (unresolved.isEmpty() && !hasRemotePeer)) {
             mayJoin = true;
-        } else if (found != null && !mayJoin) { // an unresolved peer may be on another host
+        } else if (found != null && !mayJoin()) { // an unresolved peer may be on another host
             obstacle = ReasonCode.MACHINE_MISSING.because(Planner.FOUNDING_WAITS + MissingPeer.describe(unresolved));
         }
         boolean isStarting = own.stream().anyMatch(node -> node.state() != Presence.State.ADMITTED);
-        mayJoin |= isStarting; // only a node that knows others waits for its admission
+        isMember |= isStarting; // only a node that knows others waits for its admission
 
-        Address before = announced;
         if (!isConfigured) {
-            choose(reached != null ? reached : search(formerAddresses(observed, own), own));
+            Address chosen = reached != null ? reached : guess(formerAddresses(observed, own), own);
+            if (chosen != null && !Hosts.isLoopback(chosen) && !chosen.equals(announced)) {
+                announced = chosen;
+                announcedIsOnThisHost = Hosts.isOnThisHost(chosen);
+            }
             link.announce(announced == null ? "" : Hosts.asAnnounced(announced));
         }
         if (isStarting || !Objects.equals(before, announced)) {
@@ -128,7 +150,8 @@ final class OwnAddress {
             candidates.add(announced); // no other machine replies, so keep the address that they listed
         }
         candidates.removeIf(each -> each.port() != found.port() || peers.contains(each) || Hosts.isLoopback(each));
-        return Objects.requireNonNullElse(search(List.copyOf(candidates), own), found);
+        confirmed = guess(candidates, own);
+        return Objects.requireNonNullElse(confirmed, found);
     }
 
     /** Returns the resolved peers of another machine, or none if it is down, starting or too old to report them. */
@@ -148,18 +171,6 @@ final class OwnAddress {
         }
     }
 
-    /** Keeps the last address while nothing answers, unless the host has lost it. Peers then use the source address. */
-    private void choose(@Nullable Address found) {
-        if (found == null) {
-            if (announced != null && announcedIsOnThisHost && !Hosts.isOnThisHost(announced)) {
-                announced = null;
-            }
-        } else if (!Hosts.isLoopback(found) && !found.equals(announced)) {
-            announced = found;
-            announcedIsOnThisHost = Hosts.isOnThisHost(found);
-        }
-    }
-
     /** Returns the addresses that serve while the peers are outdated, or their names do not resolve. */
     private List<Address> formerAddresses(@Nullable Address observed, List<Presence> own) {
         int port = nodes.get(0).clientAddress().port();
@@ -169,8 +180,18 @@ final class OwnAddress {
                 .map(home -> new Address(home.replaceAll("^\\[|]?:\\d*$", ""), port));
         return Stream.concat(Stream.ofNullable(observed), homes)
                 .distinct()
-                .filter(address -> !Hosts.isLoopback(address) && Hosts.isOnThisHost(address))
+                .filter(address -> !Hosts.isLoopback(address))
                 .toList();
+    }
+
+    /** Searches addresses that the peers do not list. One can belong to a dead machine, which must not delay rounds. */
+    private @Nullable Address guess(Collection<Address> candidates, List<Presence> own) {
+        return search(
+                candidates.stream()
+                        .filter(each ->
+                                !timedOutAtMs.containsKey(each) || each.equals(announced) || Hosts.isOnThisHost(each))
+                        .toList(),
+                own);
     }
 
     /** Asks the likeliest candidates first, because a machine that is down costs a timeout. */
@@ -190,10 +211,14 @@ final class OwnAddress {
     private boolean answersAt(Address machine, List<Presence> own) {
         for (int index = 0; index < nodes.size(); index++) {
             if (nodes.get(index).isRunning()) {
+                long startMs = access.nowMs();
                 try {
                     Presence answer = TwinSearch.read(access, machine.withPort(machine.port() + index));
                     return own.stream().anyMatch(node -> node.runId().equals(answer.runId()));
                 } catch (IOException unreachable) {
+                    if (access.nowMs() - startMs >= SLOW_MS) {
+                        timedOutAtMs.put(machine, access.nowMs());
+                    }
                     return false; // the observation reports the cause
                 }
             }
@@ -224,7 +249,32 @@ final class OwnAddress {
      * claims no slots, or the wrong ones.
      */
     boolean mayJoin() {
-        return mayJoin;
+        return link == null || mayJoin || isMember;
+    }
+
+    /** Lets the machine join a site that exists. */
+    void onFounded() {
+        isMember = true;
+    }
+
+    /** Returns true if the nodes knew others at their start, or the site has been seen with slots. */
+    boolean isMember() {
+        return isMember;
+    }
+
+    /** Returns false in a deployment that the machines of a test share. */
+    boolean isOwnDeployment() {
+        return link != null;
+    }
+
+    /** Returns true if the peers list another host. */
+    boolean hasRemotePeer() {
+        return hasRemotePeer;
+    }
+
+    /** Returns true if the nodes announce no address. They then list each other at loopback. */
+    boolean isUnknown() {
+        return !isConfigured && announced == null;
     }
 
     /** Returns a reason while the machine's own name resolves to loopback, also if the others reach it elsewhere. */
@@ -233,10 +283,9 @@ final class OwnAddress {
         return warning;
     }
 
-    /** Returns why the site cannot work with its addresses, or null. Also lets the machine join an existing site. */
+    /** Returns why this machine cannot take part with its address, or null. */
     @Nullable
-    Reason check(Observation seen, Map<Address, Server> local) {
-        mayJoin |= seen.isFounded();
-        return link == null || obstacle != null ? obstacle : AddressProblems.find(seen, local, access);
+    Reason obstacle() {
+        return obstacle;
     }
 }

@@ -7,6 +7,7 @@ import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -17,7 +18,9 @@ final class SocketAccess implements NodeAccess {
 
     private final NameResolver names;
     private final Supplier<SocketConnection.Options> options;
-    private final Map<Address, SocketConnection> connections = new HashMap<>();
+    private final Map<Address, Idle> connections = new HashMap<>();
+
+    private record Idle(SocketConnection connection, long sinceMs) {}
 
     /** Asks for the options at each connection attempt, so that renewed certificates apply. */
     SocketAccess(NameResolver names, Supplier<SocketConnection.Options> options) {
@@ -27,15 +30,13 @@ final class SocketAccess implements NodeAccess {
 
     @Override
     public Reply call(Address node, Duration timeout, byte[]... command) throws IOException {
-        SocketConnection connection = connections.remove(node);
-        if (connection == null) {
-            connection = connect(node);
-        }
+        Idle idle = connections.remove(node);
+        SocketConnection connection = idle == null ? connect(node) : idle.connection();
         try {
             connection.setTimeout((int) timeout.toMillis());
             connection.send(command);
             Reply reply = connection.receive();
-            connections.put(node, connection);
+            connections.put(node, new Idle(connection, nowMs()));
             return reply;
         } catch (IOException | RuntimeException | Error e) {
             connection.close();
@@ -59,6 +60,17 @@ final class SocketAccess implements NodeAccess {
     }
 
     @Override
+    public void closeIdle(long idleMs) {
+        for (Iterator<Idle> all = connections.values().iterator(); all.hasNext(); ) {
+            Idle idle = all.next();
+            if (nowMs() - idle.sinceMs() >= idleMs) {
+                all.remove();
+                idle.connection().close();
+            }
+        }
+    }
+
+    @Override
     public long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
@@ -70,7 +82,6 @@ final class SocketAccess implements NodeAccess {
 
     @Override
     public void close() {
-        connections.values().forEach(SocketConnection::close);
-        connections.clear();
+        closeIdle(0);
     }
 }
