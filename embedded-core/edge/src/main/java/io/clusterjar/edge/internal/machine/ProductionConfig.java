@@ -2,6 +2,7 @@ package io.clusterjar.edge.internal.machine;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.node.TlsConfigurer;
 import io.clusterjar.engine.port.net.TlsSettings;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.settings.NodeSettings;
@@ -122,6 +123,10 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         if (!resolved.sets(ConfigKey.TLS_REPLICATION)) { // the master's protocol is independent of this node's
             config.set(ConfigKey.TLS_REPLICATION, false);
         }
+        if (resolved.sets(ConfigKey.REPLICA_PRIORITY) && config.number(ConfigKey.REPLICA_PRIORITY) != 0) {
+            unused.add("replica-priority (a sentinel never promotes an edge machine)");
+        }
+        config.set(ConfigKey.REPLICA_PRIORITY, 0);
         UpstreamSettings upstream = settings.upstream();
         if (Boolean.TRUE.equals(settings.confirmReplies())
                 && (upstream != null || !config.text(ConfigKey.REPLICAOF).isEmpty())) {
@@ -145,9 +150,10 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
                 return;
             }
         }
+        boolean checksHostName = upstream == null || upstream.checksHostName();
         if (config.flag(ConfigKey.TLS_REPLICATION)
-                && config.text(ConfigKey.TLS_CERT_FILE).isEmpty()) {
-            useTlsToMaster(config, outgoingWithoutServerCertificate(config));
+                && (!checksHostName || config.text(ConfigKey.TLS_CERT_FILE).isEmpty())) {
+            useTlsToMaster(config, outgoingOfParameters(config, checksHostName));
         } else if (!config.flag(ConfigKey.TLS_REPLICATION) && !hasTlsPort(config)) {
             for (ConfigKey key : List.of(ConfigKey.TLS_CERT_FILE, ConfigKey.TLS_CA_CERT_FILE)) {
                 if (!config.text(key).isEmpty()) {
@@ -161,19 +167,15 @@ final class ProductionConfig implements Consumer<NodeSettings.Resolved> {
         return config.number(ConfigKey.PORT) == 0 || config.number(ConfigKey.TLS_PORT) != 0;
     }
 
-    private static TlsSettings.Outgoing outgoingWithoutServerCertificate(ServerConfig config) {
+    private static TlsSettings.Outgoing outgoingOfParameters(ServerConfig config, boolean checksHostName) {
         String caFile = config.path(ConfigKey.TLS_CA_CERT_FILE);
         String caDirectory = config.path(ConfigKey.TLS_CA_CERT_DIR);
         if (caFile.isEmpty() && caDirectory.isEmpty()) {
             throw new IllegalArgumentException("tls-replication=yes needs tls-ca-cert-file or tls-ca-cert-dir");
         }
-        return new TlsSettings.Outgoing(
-                new TlsSettings.KeyFiles(
-                        config.path(ConfigKey.TLS_CLIENT_CERT_FILE),
-                        config.path(ConfigKey.TLS_CLIENT_KEY_FILE),
-                        config.text(ConfigKey.TLS_CLIENT_KEY_FILE_PASS)),
-                caFile,
-                caDirectory);
+        TlsSettings files = TlsConfigurer.settings(config);
+        TlsSettings.KeyFiles client = files.client().certificate().isEmpty() ? files.server() : files.client();
+        return new TlsSettings.Outgoing(client, caFile, caDirectory, checksHostName);
     }
 
     private static void useTlsToMaster(ServerConfig config, TlsSettings.Outgoing files) {

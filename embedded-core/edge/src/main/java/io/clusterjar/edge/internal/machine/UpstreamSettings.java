@@ -4,13 +4,23 @@ import io.clusterjar.internal.client.SocketConnection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The address and credentials of a server outside the site. Thread-safe. */
+/**
+ * The address and credentials of a server outside the site. Thread-safe.
+ *
+ * @param checksHostName false if no TLS link to the server checks its name, even one that a file configures
+ */
 public record UpstreamSettings(
         String host,
         int port,
         @Nullable String user,
         @Nullable String password,
-        @Nullable UpstreamTls tls) {
+        @Nullable UpstreamTls tls,
+        boolean checksHostName) {
+
+    public UpstreamSettings(
+            String host, int port, @Nullable String user, @Nullable String password, @Nullable UpstreamTls tls) {
+        this(host, port, user, password, tls, true);
+    }
 
     /**
      * Returns the options of a connection. Each call reads the TLS files, so it sees renewed certificates.
