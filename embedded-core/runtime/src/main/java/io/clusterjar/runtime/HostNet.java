@@ -191,10 +191,10 @@ final class HostNet implements Net {
         Address at = requested.address();
         ServerSocketChannel bound;
         try {
-            at = runtime.isProduction() ? DeferredBind.withIp(runtime.names(), at) : at;
+            at = runtime.isProduction() ? BindWatch.withIp(runtime.names(), at) : at;
             bound = runtime.ports().bind(at, !bus && runtime.hasOpenBus());
         } catch (UncheckedIOException e) {
-            if (!mayWait || !DeferredBind.isUnassigned(runtime.names(), at)) {
+            if (!mayWait || !BindWatch.isUnassigned(runtime.names(), at)) {
                 throw e;
             }
             return openLater(requested, plainAcceptor, acceptor);
@@ -208,7 +208,11 @@ final class HostNet implements Net {
             throw e;
         }
         OpenListener listener = new OpenListener(address, requested.plane(), registered, acceptor);
-        listener.accept(at.withPort(address.port()), bound);
+        Address ip = at.withPort(address.port());
+        listener.accept(ip, bound);
+        if (runtime.isProduction()) {
+            listener.watch(ip, mayWait);
+        }
         return listener;
     }
 
@@ -222,8 +226,7 @@ final class HostNet implements Net {
         }
         OpenListener listener =
                 new OpenListener(address, requested.plane(), register(address, plainAcceptor), acceptor);
-        listener.deferred = new DeferredBind(
-                host, address, ip -> listener.accept(ip, runtime.ports().bind(ip, false)));
+        listener.watch(null, true);
         return listener;
     }
 
@@ -359,7 +362,7 @@ final class HostNet implements Net {
         private final StreamAcceptor acceptor;
         private final StreamPlane plane;
         private final List<SocketListener> sockets = new ArrayList<>();
-        private @Nullable DeferredBind deferred;
+        private @Nullable BindWatch watch;
 
         OpenListener(Address address, StreamPlane plane, ListenerRegistry.Entry registered, StreamAcceptor acceptor) {
             this.address = address;
@@ -379,6 +382,18 @@ final class HostNet implements Net {
             releasePorts();
         }
 
+        void watch(@Nullable Address bound, boolean mayWait) {
+            watch = new BindWatch(host, address, bound, mayWait && plane == StreamPlane.CLIENT, this::moveTo);
+        }
+
+        /** Keeps the former socket if the new one cannot be bound. Accepted connections stay open. */
+        private void moveTo(Address ip) {
+            ServerSocketChannel bound = runtime.ports().bind(ip, false);
+            sockets.forEach(SocketListener::close);
+            sockets.clear();
+            accept(ip, bound);
+        }
+
         void accept(Address at, ServerSocketChannel bound) {
             String peer = plane == StreamPlane.BUS ? ExternalEndpoint.ENDPOINT : ViewPorts.DEFAULT_ENDPOINT;
             sockets.add(new SocketListener(
@@ -386,8 +401,8 @@ final class HostNet implements Net {
         }
 
         private void closeSockets() {
-            if (deferred != null) {
-                deferred.cancel();
+            if (watch != null) {
+                watch.cancel();
             }
             registered.close();
             for (SocketListener socket : sockets) {

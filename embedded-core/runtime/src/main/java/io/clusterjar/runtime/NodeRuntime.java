@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -44,7 +43,7 @@ public abstract class NodeRuntime implements AutoCloseable {
     final SkippableParts services = new SkippableParts();
 
     /** The listeners that wait for their address. */
-    final List<DeferredBind> deferredBinds = new CopyOnWriteArrayList<>();
+    private final BindWatches binds = new BindWatches();
 
     private final long seed;
     private final ClusterTime time;
@@ -132,9 +131,9 @@ public abstract class NodeRuntime implements AutoCloseable {
         return false;
     }
 
-    /** Describes why listeners are not bound yet. Thread-safe, and never waits for a loop. */
-    public final List<String> bindProblems() {
-        return deferredBinds.stream().map(DeferredBind::problem).distinct().toList();
+    /** Returns the problems of the listeners, which only an edge machine watches. */
+    public final BindWatches binds() {
+        return binds;
     }
 
     /** Returns the name of the deployment for log lines. */

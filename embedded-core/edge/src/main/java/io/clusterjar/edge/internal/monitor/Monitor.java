@@ -101,7 +101,8 @@ public final class Monitor implements AutoCloseable {
         meters.addAll(started.meters());
         addGauge("certificate.expiry", "seconds", "Unix time at which the first certificate expires", this::expiryS);
         NodeRuntime runtime = deployment.launcher().runtime();
-        addReasons(Impact.NOT_READY, ReasonCode.ADDRESS_UNAVAILABLE, runtime::bindProblems);
+        addReasons(Impact.NOT_READY, ReasonCode.ADDRESS_UNAVAILABLE, runtime.binds()::outages);
+        addReasons(Impact.DEGRADED, ReasonCode.ADDRESS_UNAVAILABLE, runtime.binds()::losses);
         addReasons(Impact.DEGRADED, ReasonCode.ADDRESS_UNAVAILABLE, runtime.names()::problems);
         collectHealth(); // the first execution loads classes and links code, which fails when the heap is full
         Causes.prepareToCatch(RuntimeException.class, Error.class);

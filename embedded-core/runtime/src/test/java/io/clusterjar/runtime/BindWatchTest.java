@@ -2,6 +2,7 @@ package io.clusterjar.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.port.net.Listener;
@@ -17,13 +18,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Binds a name that resolves to loopback only later, which is retried like an address that is not assigned. */
-class DeferredBindTest {
+/** Binds a name whose loopback address appears later or changes, as an address from DHCP does. */
+class BindWatchTest {
     private static final Net.StreamAcceptor NO_CLIENTS = stream -> {
         throw new AssertionError("unexpected client");
     };
 
-    private final RealTimeRuntime runtime = new RealTimeRuntime("DeferredBindTest", 42);
+    private final RealTimeRuntime runtime = new RealTimeRuntime("BindWatchTest", 42);
     private final NodeHost node = runtime.createHost("a");
     private volatile List<String> addresses = List.of();
 
@@ -45,8 +46,8 @@ class DeferredBindTest {
 
     private void awaitProblems(String text) {
         assertThat(runtime.await(
-                        () -> runtime.bindProblems().toString().contains(text), Duration.ofSeconds(60), Duration.ZERO))
-                .as("%s contains %s", runtime.bindProblems(), text)
+                        () -> runtime.binds().outages().toString().contains(text), Duration.ofSeconds(60), Duration.ZERO))
+                .as("%s contains %s", runtime.binds().outages(), text)
                 .isTrue();
     }
 
@@ -69,14 +70,40 @@ class DeferredBindTest {
                 .isInstanceOf(UncheckedIOException.class);
     }
 
+    @Tag("slow")
+    @Test
+    void shouldMoveTheListenerWhenItsNameMoves() {
+        assumeTrue(canBind("127.0.0.2", 0), "needs a second loopback address");
+        addresses = List.of("127.0.0.1");
+        Listener listener = Listener.ofClients(new Address("box.test", 0));
+        int port = runtime.call(node, () -> node.net().listenWhenAssigned(listener, NO_CLIENTS))
+                .address()
+                .port();
+
+        addresses = List.of("127.0.0.2");
+
+        assertThat(runtime.await(() -> canBind("127.0.0.1", port), Duration.ofSeconds(20), Duration.ZERO))
+                .isTrue();
+        assertThat(canBind("127.0.0.2", port)).isFalse();
+    }
+
+    private static boolean canBind(String host, int port) {
+        try {
+            new ServerSocket(port, 1, InetAddress.getByName(host)).close();
+            return true;
+        } catch (IOException unavailable) {
+            return false;
+        }
+    }
+
     @Test
     void shouldStopRetryingWhenTheNodeDies() {
         listenWhenAssigned("box.test", 0);
-        assertThat(runtime.bindProblems()).hasSize(1);
+        assertThat(runtime.binds().outages()).hasSize(1);
 
         node.kill();
 
-        assertThat(runtime.bindProblems()).isEmpty();
+        assertThat(runtime.binds().outages()).isEmpty();
     }
 
     @Test
@@ -85,6 +112,6 @@ class DeferredBindTest {
 
         assertThatThrownBy(() -> runtime.call(node, () -> node.net().listen(listener, NO_CLIENTS)))
                 .hasMessageContaining("the name does not resolve");
-        assertThat(runtime.bindProblems()).isEmpty();
+        assertThat(runtime.binds().outages()).isEmpty();
     }
 }
