@@ -223,10 +223,12 @@ public final class EdgeRedisBuilder {
 
     /**
      * Makes the node a read-only replica of a central server. It serves its last data while the link is down, also
-     * after a restart, and reconnects by itself. The first synchronisation replaces any data in the directory. Without
-     * this option or {@code replicaof} in a file, the node starts as a master, whatever its last role.
+     * after a restart, and reconnects by itself. Without this option or {@code replicaof} in a file, the node starts as
+     * a master, whatever its last role.
      *
-     * <p>If the replica cannot load a snapshot, it keeps its data, and {@link EdgeRedis#health()} gives the cause.
+     * <p>A full resync replaces the data. If it would remove the machine's own writes or more than half of the keys, the
+     * replica first saves a backup, which {@link EdgeRedis#health()} names. If it cannot save that backup or load the
+     * snapshot, it keeps its data, and the health gives the cause.
      */
     public EdgeRedisBuilder replicaOf(Upstream upstream) {
         this.upstream = Objects.requireNonNull(upstream, "upstream").settings();

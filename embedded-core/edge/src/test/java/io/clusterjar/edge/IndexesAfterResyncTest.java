@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.RedisModule;
 import io.clusterjar.engine.protocol.RespWriter;
 import io.clusterjar.testing.OptionalPart;
+import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.RealServer;
+import io.clusterjar.testing.RespClient;
 import io.clusterjar.testing.ScriptedUpstream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +47,12 @@ class IndexesAfterResyncTest {
                 edge.client().get("marker")));
     }
 
-    private static Object search(EdgeRedis edge, String query) {
+    private static void awaitKey(EdgeRedis edge, String key) {
+        edge.machine().deployment().await().until("the replica has " + key, () -> edge.client()
+                .exists(key));
+    }
+
+    private static String search(EdgeRedis edge, String query) {
         return String.valueOf(edge.client().execute("FT.SEARCH", "products", query, "NOCONTENT"));
     }
 
@@ -71,15 +79,29 @@ class IndexesAfterResyncTest {
     }
 
     @Test
-    void shouldWriteNoBackupWhenItsOnlyOwnWriteIsAnIndex() throws IOException {
-        try (ScriptedUpstream central = new ScriptedUpstream();
-                EdgeRedis edge =
-                        replicaOf(central).config("replica-read-only", "no").start()) {
-            resync(central, edge, product("a", "milk"), "PING");
+    void shouldKeepItsOwnIndexWithoutABackupWhenTheMasterIsARealServer() {
+        try (RealRedis real = RealRedis.start(RealServer.REDIS_7_2, "--repl-diskless-sync-delay", "0");
+                RespClient central = real.connect();
+                EdgeRedis edge = EdgeRedis.builder(directory)
+                        .modules(RedisModule.SEARCH)
+                        .config("repl-diskless-load", "swapdb")
+                        .replicaOf(Upstream.at("127.0.0.1", real.port()))
+                        .start()) {
+            central.call("HSET", "a", "name", "milk");
+            awaitKey(edge, "a");
+            edge.client().execute("CONFIG", "SET", "replica-read-only", "no");
             edge.client().execute("FT.CREATE", "products", "SCHEMA", "name", "TEXT");
+            edge.client().execute("CONFIG", "SET", "replica-read-only", "yes");
 
-            resync(central, edge, product("a", "tea"), "PING");
+            central.call("MULTI");
+            central.call("CLIENT", "KILL", "TYPE", "replica");
+            central.call("HSET", "a", "name", "tea");
+            central.call("SET", "beyond-the-backlog", "x".repeat(3_000_000));
+            central.call("SET", "marker", "1");
+            central.call("EXEC");
+            awaitKey(edge, "marker");
 
+            assertThat(central.call("INFO", "stats")).contains("sync_full:2");
             assertThat(search(edge, "tea")).isEqualTo("[1, a]");
             assertThat(directory.resolve("node-1")).isDirectoryNotContaining("glob:**/before-resync-*");
         }

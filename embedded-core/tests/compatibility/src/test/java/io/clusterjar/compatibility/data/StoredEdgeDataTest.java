@@ -99,6 +99,21 @@ class StoredEdgeDataTest {
     }
 
     @Test
+    @Tag("slow")
+    void shouldSaveTheDataAsItsOwnWhenTheRecordOfOwnWritesHasVersion1() throws IOException {
+        EdgeRedisBuilder builder = extractMachine(EdgeFixture.REPLICA);
+        Path node = directory.resolve(EdgeFixture.MACHINE_DIRECTORY + "/node-1");
+        Files.copy(release.resolveSibling("own-writes-1"), node.resolve("own-writes"));
+
+        try (EmbeddedRedis central = EmbeddedRedis.builder().start();
+                EdgeRedis edge = builder.replicaOf(Upstream.at("127.0.0.1", central.port()))
+                        .start()) {
+            central.await().untilAsserted(() -> assertThat(edge.health().reasons())
+                    .anyMatch(reason -> reason.contains("-own.rdb")));
+        }
+    }
+
+    @Test
     void shouldDeliverEachEventOnceAndInOrderWhenTheOutboxHasQueuedEvents() throws Exception {
         EdgeRedisBuilder builder = extractMachine(EdgeFixture.OUTBOX);
         try (ServerSocket offline = silentServer();
