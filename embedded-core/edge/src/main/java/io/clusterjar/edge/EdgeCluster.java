@@ -20,7 +20,7 @@ public final class EdgeCluster {
      * @param member a running machine of the cluster, with a login that all machines accept
      */
     public static void addMachine(Upstream member, String peer) {
-        ClusterMember.add(Objects.requireNonNull(member, "member").settings(), peer);
+        ClusterMember.add(Objects.requireNonNull(member, "member").memberSettings(), peer);
     }
 
     /**
@@ -30,7 +30,7 @@ public final class EdgeCluster {
      */
     public static void removeMachine(Upstream member, String peer) {
         long events =
-                ClusterMember.remove(Objects.requireNonNull(member, "member").settings(), peer);
+                ClusterMember.remove(Objects.requireNonNull(member, "member").memberSettings(), peer);
         String warning = OutboxCount.removalWarning(events);
         if (!warning.isEmpty()) {
             LazyLogger.of("io.clusterjar.edge").log(Level.WARNING, "Removed the machine " + peer + ". " + warning);
@@ -43,6 +43,6 @@ public final class EdgeCluster {
      * @param member a running machine of the cluster, with a login that all machines accept
      */
     public static void acceptDataLoss(Upstream member) {
-        ClusterMember.acceptDataLoss(Objects.requireNonNull(member, "member").settings());
+        ClusterMember.acceptDataLoss(Objects.requireNonNull(member, "member").memberSettings());
     }
 }

@@ -23,9 +23,10 @@ public final class Upstream {
     private final UpstreamSettings plain;
 
     private final @Nullable TlsFiles tls;
-    private final boolean checksHostName;
+    /** Null for the default, which depends on the kind of server. */
+    private final @Nullable Boolean checksHostName;
 
-    private Upstream(UpstreamSettings plain, @Nullable TlsFiles tls, boolean checksHostName) {
+    private Upstream(UpstreamSettings plain, @Nullable TlsFiles tls, @Nullable Boolean checksHostName) {
         this.plain = plain;
         this.tls = tls;
         this.checksHostName = checksHostName;
@@ -44,7 +45,7 @@ public final class Upstream {
         if (port < 1 || port > MAX_PORT) {
             throw new IllegalArgumentException("port=" + port + " is not within 1 to " + MAX_PORT);
         }
-        return new Upstream(new UpstreamSettings(name, port, null, null, null), null, false);
+        return new Upstream(new UpstreamSettings(name, port, null, null, null), null, null);
     }
 
     /** Authenticates as the default user. */
@@ -68,8 +69,8 @@ public final class Upstream {
     }
 
     /**
-     * Connects with TLS, without a client certificate. As in Redis, the server's certificate must be signed by the CA,
-     * and its host name is not checked. Use a CA of your own, or add {@link #checkingHostName()}.
+     * Connects with TLS, without a client certificate. The server's certificate must be signed by the CA. That of a
+     * central server must also be issued for {@link #host()}; see {@link #checkingHostName(boolean)}.
      *
      * @param caCertificate a PEM file
      */
@@ -86,16 +87,29 @@ public final class Upstream {
     }
 
     /**
-     * Requires the server's certificate to be issued for {@link #host()}. When a cluster redirects to another name, the
-     * certificate of that node must have that name. When it redirects to an IP address, the certificate must have that
-     * address, or the DNS name in {@link #host()}.
-     *
-     * <p>It needs TLS. Otherwise the method that receives this instance throws {@link IllegalArgumentException}.
+     * Calls {@link #checkingHostName(boolean)} with true.
      *
      * @since 0.1.0
      */
     public Upstream checkingHostName() {
-        return new Upstream(plain, tls, true);
+        return checkingHostName(true);
+    }
+
+    /**
+     * Sets whether the server's certificate must be issued for {@link #host()}. The default is true for a replica and
+     * an outbox, and false for {@link EdgeCluster}. Without the check, any server with a certificate of the CA receives
+     * the login and the events, and can replace a replica's data.
+     *
+     * <p>When a cluster redirects to another name, the certificate of that node must have that name. When it redirects
+     * to an IP address, the certificate must have that address, or the DNS name in {@link #host()}.
+     *
+     * <p>False also applies to the {@code tls-replication} of a configuration file. True needs one of the {@code tls}
+     * methods. Otherwise the method that receives this instance throws {@link IllegalArgumentException}.
+     *
+     * @since 0.1.0
+     */
+    public Upstream checkingHostName(boolean enabled) {
+        return new Upstream(plain, tls, enabled);
     }
 
     private Upstream withTls(TlsFiles files) {
@@ -112,15 +126,23 @@ public final class Upstream {
         return plain.port();
     }
 
+    /** Returns the settings for a central server. */
     UpstreamSettings settings() {
-        if (tls != null) {
-            return new UpstreamSettings(
-                    host(), port(), plain.user(), plain.password(), new UpstreamTls(tls, checksHostName));
-        } else if (checksHostName) {
+        return settings(!Boolean.FALSE.equals(checksHostName));
+    }
+
+    /** Returns the settings for a machine of a site. Its CA is the site's own, and its address can change. */
+    UpstreamSettings memberSettings() {
+        return settings(Boolean.TRUE.equals(checksHostName));
+    }
+
+    private UpstreamSettings settings(boolean checks) {
+        if (tls == null && Boolean.TRUE.equals(checksHostName)) {
             throw new IllegalArgumentException(
                     "checkingHostName() has no effect without TLS to " + this + ". Add tls(..), or remove it");
         }
-        return plain;
+        UpstreamTls secure = tls == null ? null : new UpstreamTls(tls, checks);
+        return new UpstreamSettings(host(), port(), plain.user(), plain.password(), secure, checks);
     }
 
     /** Returns {@code host:port}, without the credentials. */

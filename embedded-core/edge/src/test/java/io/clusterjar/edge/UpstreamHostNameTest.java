@@ -7,9 +7,11 @@ import io.clusterjar.DeploymentBuilder;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.NodeEngine;
+import io.clusterjar.edge.internal.options.EdgeHandles;
 import io.clusterjar.internal.client.SocketConnection;
 import io.clusterjar.runtime.tls.CertificateAuthority;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UpstreamHostNameTest {
     private final CertificateAuthority authority = new CertificateAuthority("central CA");
@@ -41,7 +44,7 @@ class UpstreamHostNameTest {
     }
 
     private Upstream checked(String host, int port) {
-        return Upstream.at(host, port).checkingHostName().tls(files.ca());
+        return Upstream.at(host, port).tls(files.ca());
     }
 
     @Test
@@ -56,16 +59,17 @@ class UpstreamHostNameTest {
 
     @Tag("slow")
     @Test
-    void shouldReplicateOnlyFromTheNameInTheCertificateWhenItIsChecked() throws Exception {
+    void shouldReplicateOnlyFromTheNameInTheCertificateUnlessTheCheckIsOff() throws Exception {
         try (EmbeddedRedis central =
                 issuedFor("localhost", EmbeddedRedis.builder()).start()) {
             central.initialMaster().execute("SET", "price", "5");
             try (EdgeRedis edge =
                     builder.replicaOf(checked("127.0.0.1", central.port())).start()) {
-                assertThat(events.next(EdgeEvent.Type.LINK_DOWN).message()).contains("TLS failed", "127.0.0.1");
+                assertThat(events.next(EdgeEvent.Type.LINK_DOWN).message())
+                        .contains("is for localhost, not for 127.0.0.1", "--replica-of-tls-check-host=false");
                 assertThat(edge.health().isReady()).isFalse();
             }
-            Upstream unchecked = Upstream.at("127.0.0.1", central.port()).tls(files.ca());
+            Upstream unchecked = checked("127.0.0.1", central.port()).checkingHostName(false);
             for (Upstream upstream : List.of(checked("localhost", central.port()), unchecked)) {
                 try (EdgeRedis edge = builder.replicaOf(upstream).start()) {
                     events.next(EdgeEvent.Type.LINK_UP);
@@ -73,6 +77,38 @@ class UpstreamHostNameTest {
                 }
             }
         }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCheckTheNameWhenAFileConfiguresTheLink(boolean hasOwnCertificate) throws Exception {
+        try (EmbeddedRedis central =
+                issuedFor("other.test", EmbeddedRedis.builder()).start()) {
+            String own = "tls-cert-file " + files.certificate().getFileName() + "\ntls-key-file "
+                    + files.key().getFileName() + "\n";
+            builder.configFile(Files.writeString(
+                    files.path().resolve("redis.conf"),
+                    "replicaof 127.0.0.1 " + central.port() + "\ntls-replication yes\ntls-ca-cert-file "
+                            + files.ca().getFileName() + "\n" + (hasOwnCertificate ? own : "")));
+            try (EdgeRedis edge = builder.start()) {
+                assertThat(events.next(EdgeEvent.Type.LINK_DOWN).message())
+                        .contains("is for other.test, not for 127.0.0.1");
+                assertThat(edge.health().isReady()).isFalse();
+            }
+            builder.replicaOf(Upstream.at("127.0.0.1", central.port()).checkingHostName(false));
+            try (EdgeRedis edge = builder.start()) {
+                central.await().until("the replica is ready", () -> edge.health().isReady());
+            }
+        }
+    }
+
+    @Test
+    void shouldCheckAMachineOfASiteOnlyOnRequest() {
+        Upstream member = Upstream.at("127.0.0.1", 6379).tls(files.ca());
+
+        assertThat(EdgeHandles.settings(member).checksHostName()).isFalse();
+        assertThat(EdgeHandles.settings(member.checkingHostName()).checksHostName()).isTrue();
     }
 
     @Test
@@ -83,7 +119,8 @@ class UpstreamHostNameTest {
                         .start()) {
             edge.outbox().add(Map.of("sale", "1"));
 
-            assertThat(events.next(EdgeEvent.Type.OUTBOX).message()).contains("matching localhost");
+            assertThat(events.next(EdgeEvent.Type.OUTBOX).message())
+                    .contains("is for other.test, not for localhost", "--outbox-tls-check-host=false");
             assertThat(central.initialMaster().execute("EXISTS", "events")).isEqualTo(0L);
         }
     }
@@ -129,7 +166,7 @@ class UpstreamHostNameTest {
             } catch (IOException rejected) {
                 result = rejected.getMessage();
             }
-            assertThat(result).contains(accepted ? "PONG" : "No subject alternative");
+            assertThat(result).contains(accepted ? "PONG" : ", not for " + target);
         }
     }
 }

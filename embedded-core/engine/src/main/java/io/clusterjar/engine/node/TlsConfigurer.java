@@ -96,6 +96,7 @@ public final class TlsConfigurer implements ConfigListener {
         // As with OpenSSL, disabling the cache still lets clients resume with a session ticket.
         int sessions =
                 config.flag(ConfigKey.TLS_SESSION_CACHING) ? config.integer(ConfigKey.TLS_SESSION_CACHE_SIZE) : 1;
+        TlsSettings.Outgoing master = config.imported().masterTls();
         return new TlsSettings(
                 keyFiles(config, ConfigKey.TLS_CERT_FILE, ConfigKey.TLS_KEY_FILE, ConfigKey.TLS_KEY_FILE_PASS),
                 keyFiles(
@@ -112,7 +113,8 @@ public final class TlsConfigurer implements ConfigListener {
                 config.text(ConfigKey.TLS_CIPHERSUITES),
                 config.flag(ConfigKey.TLS_PREFER_SERVER_CIPHERS),
                 new TlsSettings.SessionCache(sessions, config.integer(ConfigKey.TLS_SESSION_CACHE_TIMEOUT)),
-                config.imported().masterTls());
+                master,
+                master == null ? config.isSingleMachine() : master.verifiesHost());
     }
 
     private static KeyFiles keyFiles(ServerConfig config, ConfigKey certificate, ConfigKey key, ConfigKey password) {

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,18 +137,29 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
 
     /** Returns a context that presents these credentials and trusts the given CAs. */
     public SSLContext context(Collection<X509Certificate> trusted) {
-        return context(new KeyManager[] {new SingleKeyManager(this)}, trusted);
+        return context(trusted, false);
+    }
+
+    /** With {@code verifiesHost}, a failed check of a central server's name has the remedy in its message. */
+    SSLContext context(Collection<X509Certificate> trusted, boolean verifiesHost) {
+        return context(new KeyManager[] {new SingleKeyManager(this)}, trusted, verifiesHost);
     }
 
     /** Returns a context for a client that presents no certificate. */
-    static SSLContext anonymousContext(Collection<X509Certificate> trusted) {
-        return context(new KeyManager[0], trusted);
+    static SSLContext anonymousContext(Collection<X509Certificate> trusted, boolean verifiesHost) {
+        return context(new KeyManager[0], trusted, verifiesHost);
     }
 
-    private static SSLContext context(KeyManager[] keys, Collection<X509Certificate> trusted) {
+    private static SSLContext context(KeyManager[] keys, Collection<X509Certificate> trusted, boolean verifiesHost) {
         try {
+            TrustManager[] trust = trust(trusted);
+            for (int i = 0; verifiesHost && i < trust.length; i++) {
+                if (trust[i] instanceof X509ExtendedTrustManager checking) {
+                    trust[i] = new HostNameErrors(checking);
+                }
+            }
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys, trust(trusted), null);
+            context.init(keys, trust, null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("TLS is unavailable on this JVM: " + e, e);

@@ -179,7 +179,7 @@ public final class KeyRing {
 
     /** Returns a context that trusts the nodes and presents the client certificate. */
     public SSLContext clientContext() {
-        return client == null ? Credentials.anonymousContext(trusted) : client.context(trusted);
+        return client == null ? Credentials.anonymousContext(trusted, false) : client.context(trusted);
     }
 
     /** Deletes the temporary files. Idempotent. */

@@ -40,19 +40,19 @@ public final class TlsContexts {
         try {
             if (separate != null && settings.server().certificate().isEmpty()) {
                 clientContext = forClient(separate, certificates);
-                serverContext = Credentials.anonymousContext(List.of()); // fails every handshake
+                serverContext = Credentials.anonymousContext(List.of(), false); // fails every handshake
             } else {
                 check(settings);
                 List<X509Certificate> trusted = trusted(settings.caFile(), settings.caDirectory());
                 certificates.addTrusted(trusted);
-                serverContext = load(settings.server(), true, trusted, certificates);
+                serverContext = load(settings.server(), true, trusted, certificates, settings.verifiesHost());
                 KeyFiles client = settings.client();
                 if (separate != null) {
                     clientContext = forClient(separate, certificates);
                 } else if (client.certificate().isEmpty() || client.key().isEmpty()) {
                     clientContext = serverContext;
                 } else {
-                    clientContext = load(client, false, trusted, certificates);
+                    clientContext = load(client, false, trusted, certificates, settings.verifiesHost());
                 }
             }
         } catch (IOException | GeneralSecurityException e) {
@@ -79,19 +79,23 @@ public final class TlsContexts {
             List<X509Certificate> trusted = trusted(files.caFile(), files.caDirectory());
             loaded.addTrusted(trusted);
             return files.client().certificate().isEmpty()
-                    ? Credentials.anonymousContext(trusted)
-                    : load(files.client(), false, trusted, loaded);
+                    ? Credentials.anonymousContext(trusted, files.verifiesHost())
+                    : load(files.client(), false, trusted, loaded, files.verifiesHost());
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
     private static SSLContext load(
-            KeyFiles files, boolean isServer, List<X509Certificate> trusted, LoadedCertificates loaded)
+            KeyFiles files,
+            boolean isServer,
+            List<X509Certificate> trusted,
+            LoadedCertificates loaded,
+            boolean verifiesHost)
             throws IOException, GeneralSecurityException {
         Credentials credentials = Credentials.read(files).withIssuers(trusted);
         loaded.addOwn(files.certificate(), isServer, credentials, trusted);
-        return credentials.context(trusted);
+        return credentials.context(trusted, verifiesHost);
     }
 
     LoadedCertificates certificates() {
@@ -198,8 +202,7 @@ public final class TlsContexts {
         SSLEngine engine = clientContext.createSSLEngine(host, port);
         engine.setUseClientMode(true);
         engine.setSSLParameters(parameters);
-        TlsSettings.Outgoing separate = settings.separateOutgoing();
-        if (separate != null && separate.verifiesHost()) {
+        if (settings.verifiesHost()) {
             SSLParameters verifying = engine.getSSLParameters();
             verifying.setEndpointIdentificationAlgorithm("HTTPS");
             engine.setSSLParameters(verifying);

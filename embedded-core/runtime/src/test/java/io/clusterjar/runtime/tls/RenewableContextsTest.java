@@ -41,7 +41,8 @@ class RenewableContextsTest {
                 "",
                 false,
                 new TlsSettings.SessionCache(0, 300),
-                null);
+                null,
+                false);
     }
 
     private Path file(String name) {

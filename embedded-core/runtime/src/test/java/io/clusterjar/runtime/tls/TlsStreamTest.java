@@ -66,7 +66,8 @@ class TlsStreamTest {
                 "",
                 false,
                 new TlsSettings.SessionCache(0, 300),
-                null);
+                null,
+                false);
         return new TlsLayer(new RenewableContexts(settings), this::runInBackground);
     }
 

@@ -26,8 +26,9 @@ public final class EdgeHandles {
         return (String) call(builder, "generateDefaultPassword");
     }
 
+    /** Returns the settings for a machine of a site. */
     public static UpstreamSettings settings(Upstream upstream) {
-        return (UpstreamSettings) call(upstream, "settings");
+        return (UpstreamSettings) call(upstream, "memberSettings");
     }
 
     private static Object call(Object handle, String name) {

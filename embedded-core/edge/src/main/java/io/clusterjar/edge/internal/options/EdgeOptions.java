@@ -247,7 +247,8 @@ public final class EdgeOptions {
                 name + "-tls-check-host",
                 FLAG,
                 "checkingHostName",
-                "Require a certificate for that server's host name.");
+                "Require a certificate for that server's host name. This is the default. With =false, any certificate"
+                        + " of the CA is accepted.");
     }
 
     private void addLogin(String name) {
@@ -270,6 +271,10 @@ public final class EdgeOptions {
         if (secret != null) {
             upstream = user == null ? upstream.password(secret) : upstream.user(user.text(), secret);
         }
+        Value checksHost = address.find(name + "-tls-check-host");
+        if (checksHost != null) {
+            upstream = upstream.checkingHostName(!checksHost.isOff());
+        }
         Value ca = address.find(name + "-tls-ca");
         Value certificate = address.find(name + "-tls-cert");
         Value directory = address.find(name + "-tls-directory");
@@ -279,12 +284,10 @@ public final class EdgeOptions {
         } else if (ca == null) {
             return upstream;
         }
-        upstream = certificate == null
+        return certificate == null
                 ? upstream.tls(ca.file())
                 : upstream.tls(
                         certificate.file(), certificate.with(name + "-tls-key").file(), ca.file());
-        Value checksHost = address.find(name + "-tls-check-host");
-        return checksHost == null || checksHost.isOff() ? upstream : upstream.checkingHostName();
     }
 
     private void add(

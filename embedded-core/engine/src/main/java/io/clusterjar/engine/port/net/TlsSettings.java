@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param preferServerCiphers {@code tls-prefer-server-ciphers}
  * @param sessions the session cache settings
  * @param separateOutgoing replaces {@code client} and the CAs for outgoing connections, or null
+ * @param verifiesHost true if the certificate of a server must name the host that is connected to
  */
 public record TlsSettings(
         KeyFiles server,
@@ -30,12 +31,14 @@ public record TlsSettings(
         String cipherSuites,
         boolean preferServerCiphers,
         SessionCache sessions,
-        @Nullable Outgoing separateOutgoing) {
+        @Nullable Outgoing separateOutgoing,
+        boolean verifiesHost) {
     /** Returns the settings of a client, which accepts no connections. */
     public static TlsSettings ofClient(Outgoing files) {
         KeyFiles none = new KeyFiles("", "", "");
+        SessionCache sessions = new SessionCache(1, 0);
         return new TlsSettings(
-                none, none, true, "", "", ClientAuth.NONE, "", "", "", false, new SessionCache(1, 0), files);
+                none, none, true, "", "", ClientAuth.NONE, "", "", "", false, sessions, files, files.verifiesHost());
     }
 
     /** The values of {@code tls-auth-clients}. The ordinals match the configuration values. */
