@@ -101,6 +101,10 @@ public final class Connection implements StreamHandler {
 
     boolean closeAfterReply;
     boolean needsFullResync;
+
+    @Nullable
+    FailedCommand failedCommand;
+
     boolean unblocked;
     long softLimitSinceMs = -1;
     long createdMs;
@@ -206,7 +210,7 @@ public final class Connection implements StreamHandler {
 
     private void run(Args args, boolean retry) {
         clients.run(this, args, retry);
-        if (!session.inTransaction() && !needsFullResync) {
+        if (!session.inTransaction() && !isStreamEnded()) {
             appliedBytes = parser.consumedBytes();
         }
         clients.outputLimits().closeIfBatchTooLarge(this);
@@ -250,7 +254,7 @@ public final class Connection implements StreamHandler {
     private boolean mayRun() {
         boolean blocked =
                 requestHandler == null && (blocking != null || postponed != null || clients.isSuspended(this));
-        if (closed || closeAfterReply || needsFullResync || blocked) {
+        if (closed || closeAfterReply || isStreamEnded() || blocked) {
             return false;
         }
         if (out.length() > ITERATION_OUTPUT_LIMIT) {
@@ -422,6 +426,16 @@ public final class Connection implements StreamHandler {
     /** Returns true if the replication stream cannot be continued, as after a protocol error or lack of memory. */
     public boolean needsFullResync() {
         return needsFullResync;
+    }
+
+    /** Returns the command of the master before which the replication stream has stopped, or null. */
+    public @Nullable FailedCommand failedCommand() {
+        return failedCommand;
+    }
+
+    /** Returns true if no further command of the master runs or counts as applied. */
+    public boolean isStreamEnded() {
+        return needsFullResync || failedCommand != null;
     }
 
     /** Adds a task that runs when the connection closes for any reason. */

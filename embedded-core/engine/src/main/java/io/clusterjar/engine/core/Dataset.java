@@ -68,12 +68,6 @@ public final class Dataset {
         skippedWrite = record;
     }
 
-    void onCommandSkipped(String name) {
-        if (skippedWrite != null) {
-            skippedWrite.onCommandSkipped(name);
-        }
-    }
-
     /** Called when a full resync has replaced the data. */
     public void onResynced() {
         if (skippedWrite != null) {

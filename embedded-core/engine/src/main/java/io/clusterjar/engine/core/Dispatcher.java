@@ -212,6 +212,7 @@ public final class Dispatcher {
         execution.running = client;
         int start = client.out.length();
         client.mutedFromBytes = start;
+        int database = client.session.database();
         boolean blocked = false;
         if (!retry) {
             capture.onArrival(client);
@@ -223,7 +224,7 @@ public final class Dispatcher {
         } else if (command == null) {
             client.lastCommand = null;
             if (client.kind() == Caller.Kind.MASTER) {
-                dataset.onCommandSkipped(args.text(0));
+                propagationErrors.stopBefore(client, null, args.text(0), "");
             }
             boolean container = commands.find(args.buffer(), args.offset(0), args.length(0)) != null;
             reject(
@@ -244,7 +245,9 @@ public final class Dispatcher {
         }
         execution.running = outer;
         finish(client, command, args, start, blocked);
-        if (outer == null && depth == 0) {
+        if (client.failedCommand != null) { // no blocked client may see the data before the undo
+            client.session.setDatabase(database);
+        } else if (outer == null && depth == 0) {
             blockedClients.serve();
         }
     }
@@ -344,8 +347,8 @@ public final class Dispatcher {
         client.completedAtRejection = client.completedCommands;
         replyError(client, rejection.textFor(exec));
         if (client.kind() == Caller.Kind.MASTER) {
-            if (command == null || SkippedWrite.canAffectData(command.spec())) {
-                dataset.onCommandSkipped(command == null ? "<unknown>" : command.name());
+            if (command != null) {
+                propagationErrors.stopBefore(client, command, command.name(), rejection.text());
             }
             propagationErrors.fromMaster(client, command, rejection.textFor(exec));
             capture.onSkipped(client);
@@ -632,13 +635,10 @@ public final class Dispatcher {
     private void onError(Request request, int start, boolean outermost) {
         capture.onError(request, start, outermost);
         if (request.caller().kind() == Caller.Kind.MASTER && !request.caller().isNested()) {
-            if (SkippedWrite.canAffectData(request.command().spec())) {
-                dataset.onCommandSkipped(request.command().name());
-            }
-            propagationErrors.fromMaster(
-                    request.client(),
-                    request.client().lastCommand,
-                    errorText(request.caller().out(), start));
+            String error = errorText(request.caller().out(), start);
+            Command command = request.command();
+            propagationErrors.stopBefore(request.client(), command, command.name(), error);
+            propagationErrors.fromMaster(request.client(), request.client().lastCommand, error);
         }
     }
 
@@ -666,6 +666,15 @@ public final class Dispatcher {
     private void propagate(EngineCall call, boolean outermost) {
         Propagation propagation = dataset.propagation();
         Request request = call.request();
+        FailedCommand failed = request.client().failedCommand;
+        if (failed != null) {
+            if (runsNestedCommands(request.command()) || call.hasChangedData()) {
+                request.client().failedCommand = failed.withUndo();
+            }
+            propagation.discard();
+            progress.markPropagated();
+            return;
+        }
         call.propagate(propagation, outermost, !outermost && !request.session().inTransaction());
         if (!outermost) {
             return;

@@ -39,6 +39,19 @@ final class PropagationErrors {
     }
 
     /**
+     * Ends the stream of an edge machine without peers before a failed command, unless that cannot affect the data.
+     *
+     * @param command null if the command is unknown
+     */
+    void stopBefore(Connection master, @Nullable Command command, String name, String error) {
+        if (env.config().isSingleMachine()
+                && !master.isStreamEnded()
+                && (command == null || FailedCommand.canAffectData(command.spec(), error))) {
+            master.failedCommand = new FailedCommand(FailedCommand.printable(name), error.startsWith("OOM"), false);
+        }
+    }
+
+    /**
      * Reports a failed command from the AOF.
      *
      * @throws PropagationPanicException if the node is configured to stop

@@ -1,26 +1,20 @@
 package io.clusterjar.engine.core;
 
-import io.clusterjar.engine.command.AclCategory;
-import io.clusterjar.engine.command.CommandFlag;
-import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.Bytes;
 import java.io.UncheckedIOException;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first write from the master that has failed since the last full resync, on an edge machine without peers. A site
- * resyncs at once, and Redis keeps no such record. Confined to the node's thread.
+ * The record of an earlier release, whose replica skipped a write of its master and continued. It forces a full resync,
+ * after which it is deleted. Confined to the node's thread.
  *
- * <p>A file keeps the record across restarts. It has the format version and the command, as in {@code 1 msetex}. A
- * restart continues the stream, because a full resync could fail for ever on the types that the command has created. If
- * the file has any other content, a restart resyncs fully.
+ * <p>The file has the format version and the command, as in {@code 1 msetex}. With any other content, the data may be
+ * correct.
  */
 public final class SkippedWrite {
     private static final String FILE = "skipped-write";
     private static final String FORMAT_VERSION = "1";
-    private static final int MAX_NAME_CHARS = 64;
 
     private final NodeEnvironment env;
     private final Disk disk;
@@ -37,8 +31,9 @@ public final class SkippedWrite {
             byte[] content = disk.read(FILE);
             if (content != null) {
                 String[] fields = Bytes.text(content).strip().split(" ", 2);
-                allowsPartialResync = fields.length == 2 && fields[0].equals(FORMAT_VERSION);
-                command = allowsPartialResync ? printable(fields[1]) : null;
+                allowsPartialResync = false;
+                boolean isKnown = fields.length == 2 && fields[0].equals(FORMAT_VERSION);
+                command = isKnown ? FailedCommand.printable(fields[1]) : null;
             }
         } catch (UncheckedIOException e) {
             allowsPartialResync = false;
@@ -46,7 +41,7 @@ public final class SkippedWrite {
         }
     }
 
-    /** Returns the name of the command in lower case, or null if none has failed. */
+    /** Returns the name of the command in lower case, or null if the record has none. */
     public @Nullable String command() {
         return command;
     }
@@ -56,37 +51,17 @@ public final class SkippedWrite {
         return allowsPartialResync;
     }
 
-    /**
-     * Returns true if the data can differ from the master's after this command has failed. A failed {@code SELECT} or
-     * {@code MULTI} affects the writes after it. A command of a module can change an index without the write flag.
-     */
-    static boolean canAffectData(CommandSpec spec) {
-        if (spec.has(CommandFlag.WRITE) || spec.module() != null) {
-            return true;
-        }
-        return switch (spec.name()) {
-            case "select", "reset", "pfcount", "debug", "cluster|reset" -> true;
-            default ->
-                !spec.has(CommandFlag.READONLY)
-                        && (spec.categories() & (AclCategory.SCRIPTING | AclCategory.TRANSACTION)) != 0;
-        };
-    }
-
-    void onCommandSkipped(String name) {
-        if (command == null) {
-            command = printable(name);
-            isObsolete = false;
-            allowsPartialResync = write(FORMAT_VERSION + " " + command + "\n");
-        }
-    }
-
     /** Called after a full resync. The file is only emptied, because a crash can still bring back the old data. */
     public void onResynced() {
-        if (command != null || !allowsPartialResync) {
+        if (!allowsPartialResync) {
             command = null;
             allowsPartialResync = true;
             isObsolete = true;
-            var unused = write("");
+            try {
+                disk.replace(FILE, new byte[0]);
+            } catch (UncheckedIOException e) {
+                env.log().warning("Cannot write " + FILE + ": " + e.getMessage());
+            }
         }
     }
 
@@ -100,20 +75,5 @@ public final class SkippedWrite {
                 env.log().warning("Cannot delete " + FILE + ": " + e.getMessage());
             }
         }
-    }
-
-    private boolean write(String content) {
-        try {
-            disk.replace(FILE, Bytes.latin1(content));
-            return true;
-        } catch (UncheckedIOException e) {
-            env.log().warning("Cannot write " + FILE + ": " + e.getMessage());
-            return false;
-        }
-    }
-
-    private static String printable(String name) {
-        String shown = name.isEmpty() ? "?" : name.substring(0, Math.min(name.length(), MAX_NAME_CHARS));
-        return shown.replaceAll("[^!-~]", "?").toLowerCase(Locale.ROOT);
     }
 }

@@ -108,6 +108,9 @@ final class TransactionCommands implements CommandGroup {
         int mutedFrom = out.length();
         call.reply().array(transaction.queue().size());
         for (Transaction.Queued queued : transaction.queue()) {
+            if (client.failedCommand != null) {
+                break; // the replica undoes the transaction
+            }
             boolean wasMuted = client.isMuted();
             int start = out.length();
             if (isStillAllowed(call, queued)) {

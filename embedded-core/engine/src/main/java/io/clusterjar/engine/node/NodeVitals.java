@@ -1,13 +1,11 @@
 package io.clusterjar.engine.node;
 
-import io.clusterjar.engine.command.LaterCommands;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Caller;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.SkippedWrite;
 import io.clusterjar.engine.core.UsedMemory;
-import io.clusterjar.engine.profile.LaterRelease;
 import io.clusterjar.engine.replication.Replication;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +40,8 @@ public record NodeVitals(
      * @param unappliedBytes the bytes of the stream that have been received but not applied
      * @param failure the reason why the link was lost or the last attempt failed, or null
      * @param servesStaleData {@code replica-serve-stale-data}
-     * @param skippedCommand on an edge replica, the first command that has failed since the last full resync, or null
-     * @param skippedRelease the release that has added that command, or null unless it is later than all emulated ones
+     * @param skippedCommand on an edge replica, the command that an earlier release has skipped, or null
+     * @param stopReason why an edge replica has stopped before a command of its master, with the remedy, or null
      */
     public record Link(
             long dataAgeMs,
@@ -51,7 +49,7 @@ public record NodeVitals(
             @Nullable String failure,
             boolean servesStaleData,
             @Nullable String skippedCommand,
-            @Nullable LaterRelease skippedRelease) {}
+            @Nullable String stopReason) {}
 
     /**
      * The state of persistence.
@@ -108,10 +106,7 @@ public record NodeVitals(
                         replication.linkFailure(),
                         config.flag(ConfigKey.REPLICA_SERVE_STALE_DATA),
                         skipped,
-                        skipped == null
-                                ? null
-                                : LaterCommands.releaseOf(config.profile(), skipped)
-                                        .orElse(null)),
+                        replication.stopReason()),
                 new Storage(
                         parts.disk.isInMemory() ? null : parts.disk.path(),
                         parts.aof.failure(),

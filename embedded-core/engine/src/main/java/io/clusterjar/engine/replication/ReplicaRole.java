@@ -6,6 +6,7 @@ import io.clusterjar.engine.core.Clients;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.ExecutionState;
+import io.clusterjar.engine.core.FailedCommand;
 import io.clusterjar.engine.core.NodeEnvironment;
 import io.clusterjar.engine.persistence.rdb.RdbLoader;
 import io.clusterjar.engine.persistence.rdb.RdbSpool;
@@ -26,9 +27,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A link that was in sync is reopened immediately after a failure; any other on the next one-second cron tick,
  * or after a {@link ResyncBackoff} if the profile cannot read the master's RDB. An edge node also waits after a link
  * that has delivered no command, and backs off after any repeated failure of a snapshot.
+ *
+ * <p>After a {@link FailedCommand}, the replica does not connect until it restarts or gets another master.
  */
 final class ReplicaRole implements MasterLink.Owner {
     private static final String KEEPS_DATA = ". The replica keeps its previous data";
+
+    /** The time after a partial resync in which the commands may be old ones from the master's backlog. */
+    private static final long CATCH_UP_MS = 10_000;
 
     private final NodeEnvironment env;
     private final Dataset dataset;
@@ -51,7 +57,11 @@ final class ReplicaRole implements MasterLink.Owner {
     /** The wall time at which the data was last current, or 0. Unlike timeouts, its age includes stalls. */
     private long dataCurrentAtMs;
 
+    private long dataCurrentBeforeCatchUpMs;
+    private long catchUpEndMs = Long.MIN_VALUE;
+
     private @Nullable String linkFailure;
+    private @Nullable String stopReason;
 
     ReplicaRole(
             NodeEnvironment env,
@@ -114,7 +124,7 @@ final class ReplicaRole implements MasterLink.Owner {
 
     /** Returns the parsed bytes of the stream that the offset will count. It never counts a failed transaction. */
     long uncountedBytes() {
-        return masterClient == null || masterClient.needsFullResync() ? 0 : masterClient.receivedBytes() - relayedTotal;
+        return masterClient == null || masterClient.isStreamEnded() ? 0 : masterClient.receivedBytes() - relayedTotal;
     }
 
     @Nullable
@@ -137,6 +147,11 @@ final class ReplicaRole implements MasterLink.Owner {
     @Nullable
     String linkFailure() {
         return linkFailure;
+    }
+
+    @Nullable
+    String stopReason() {
+        return stopReason;
     }
 
     /** Called when the link has delivered data, or would have delivered the pings of skipped idle time. */
@@ -229,6 +244,7 @@ final class ReplicaRole implements MasterLink.Owner {
 
     private void closeLink() {
         linkLog.lost("", isLinkUp());
+        stopReason = null;
         MasterLink current = link;
         link = null;
         if (current != null) {
@@ -251,7 +267,7 @@ final class ReplicaRole implements MasterLink.Owner {
     private void connect(boolean wasInSync) {
         Address to = master;
         ReplicationGuard.Replica guard = guard();
-        if (to != null && (guard == null || guard.mayConnect())) {
+        if (to != null && stopReason == null && (guard == null || guard.mayConnect())) {
             linkLog.connecting(to, wasInSync);
             link = new MasterLink(this, net, to);
         }
@@ -364,6 +380,8 @@ final class ReplicaRole implements MasterLink.Owner {
             replication.replicas().disconnectAll();
         }
         dataset.history().onContinued();
+        dataCurrentBeforeCatchUpMs = dataCurrentAtMs;
+        catchUpEndMs = env.monotonicMs() + CATCH_UP_MS;
         if (replState.backlog() == null) {
             replState.openBacklog(replication.config().number(ConfigKey.REPL_BACKLOG_SIZE), false);
         }
@@ -373,6 +391,7 @@ final class ReplicaRole implements MasterLink.Owner {
     @Override
     public void onFullResync() {
         replication.failover().onSuccess();
+        catchUpEndMs = Long.MIN_VALUE;
         resetStream();
     }
 
@@ -513,6 +532,7 @@ final class ReplicaRole implements MasterLink.Owner {
         }
         if (replication.guard() != null) {
             replication.guard().onSynchronised();
+            replication.guard().beforeStream();
         }
     }
 
@@ -580,6 +600,8 @@ final class ReplicaRole implements MasterLink.Owner {
     }
 
     private void relayAndTrim() {
+        MasterLink source = link;
+        FailedCommand failed = masterClient == null ? null : masterClient.failedCommand();
         try {
             relayApplied();
             raw.drop(relayedBytes);
@@ -589,6 +611,24 @@ final class ReplicaRole implements MasterLink.Owner {
         }
         if (masterClient != null && masterClient.needsFullResync()) { // the offset now covers all that was applied
             masterClient.kill();
+        } else if (failed != null && source != null) {
+            stopBefore(failed, source);
+        }
+    }
+
+    /** Closes the link for good. The offset stays before the command, so a restart can continue there. */
+    private void stopBefore(FailedCommand failed, MasterLink source) {
+        String advice = StopAdvice.of(failed, config(), source.identity());
+        stopReason = "stopped replicating, because it cannot execute the replicated command " + failed.title()
+                + ". It keeps the data from before that command. " + advice;
+        if (env.monotonicMs() < catchUpEndMs) {
+            dataCurrentAtMs = dataCurrentBeforeCatchUpMs;
+        }
+        source.drop("");
+        linkFailure = "it cannot execute " + failed.title();
+        log().warning("The replica has " + stopReason);
+        if (replication.guard() != null) {
+            replication.guard().onStopped(failed.needsUndo());
         }
     }
 

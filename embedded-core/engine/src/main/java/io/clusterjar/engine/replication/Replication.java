@@ -546,6 +546,11 @@ public final class Replication
         return replicaRole.linkFailure();
     }
 
+    /** Returns why an edge replica has stopped before a command of its master, with the remedy, or null. */
+    public @Nullable String stopReason() {
+        return replicaRole.stopReason();
+    }
+
     /** Returns the metadata for a persisted file, including the replication ID if it allows a partial resync. */
     @Override
     public RdbInfo rdbInfo() {

@@ -34,6 +34,16 @@ public interface ReplicationGuard {
         return false;
     }
 
+    /** Called after a resync, before the first command of the master runs. */
+    default void beforeStream() {}
+
+    /**
+     * Called when a replica has stopped before a command of its master, and has closed the link.
+     *
+     * @param needsUndo true if the data in memory may have a part of that command's transaction
+     */
+    default void onStopped(boolean needsUndo) {}
+
     default boolean mayFeed(Connection replica) {
         return true;
     }

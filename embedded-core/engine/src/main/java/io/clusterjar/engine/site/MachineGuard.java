@@ -5,6 +5,7 @@ import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.core.Dataset;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.core.PropagationPanicException;
 import io.clusterjar.engine.core.SkippedWrite;
 import io.clusterjar.engine.persistence.aof.AppendOnlyFile;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
@@ -100,6 +101,21 @@ public final class MachineGuard implements ReplicationGuard {
     public void onSynchronised() {
         resync.onSynchronised();
         formerEvents.settle();
+    }
+
+    /** An undo needs a base of the AOF that precedes the transaction. */
+    @Override
+    public void beforeStream() {
+        aof.rewriteIfScheduled();
+    }
+
+    @Override
+    public void onStopped(boolean needsUndo) {
+        if (needsUndo && !aof.discardUnpropagated()) {
+            throw new PropagationPanicException("The AOF is off or failing, so the replica cannot undo a transaction"
+                    + " of its master that has failed. It restarts from its files");
+        }
+        aof.flushAndSync(replication.rdbInfo()); // the stream can then continue even after a kill
     }
 
     @Override

@@ -41,19 +41,10 @@ record NodeSample(
         return state.status().masterAddress().map(Object::toString).orElse("(unknown)");
     }
 
-    private static @Nullable String describeSkippedWrite(NodeVitals.Link link) {
-        String command = link.skippedCommand();
-        if (command == null) {
-            return null;
-        }
-        String remedy = link.skippedRelease() == null
-                ? "For a full resync, send the machine REPLICAOF NO ONE, and restart it with the master's"
-                        + " --server-version, --modules and databases"
-                : "It needs " + link.skippedRelease() + ", which clusterjar does not emulate. Stop using it on the"
-                        + " master, and delete the keys of new types there. For a full resync, then send the machine"
-                        + " REPLICAOF NO ONE, and restart it";
-        return "could not execute the replicated command " + command.toUpperCase(Locale.ROOT)
-                + ", so its data differs from its master's. " + remedy;
+    private static String describeSkippedWrite(String command) {
+        return "an earlier release has skipped the replicated command " + command.toUpperCase(Locale.ROOT)
+                + ", so the data differs from the master's until a full resync succeeds. That needs the master's"
+                + " --server-version, --modules and databases";
     }
 
     /** Describes a lack of disk space, or returns null. */
@@ -95,9 +86,14 @@ record NodeSample(
             warnings.add(ReasonCode.REPLICA_BEHIND.because("the link to its master " + master() + " is down"
                     + NodeEvents.suffix(vitals.link().failure())));
         }
-        String skipped = vitals == null ? null : describeSkippedWrite(vitals.link());
+        String skipped = vitals == null ? null : vitals.link().skippedCommand();
         if (skipped != null) {
-            warnings.add(ReasonCode.WRITE_SKIPPED.because(skipped));
+            problems.add(new Problem(
+                    Impact.NOT_READY, ReasonCode.WRITE_SKIPPED, name + ": " + describeSkippedWrite(skipped)));
+        }
+        String stop = vitals == null ? null : vitals.link().stopReason();
+        if (stop != null) {
+            warnings.add(ReasonCode.WRITE_SKIPPED.because(stop));
         }
         if (vitals != null
                 && vitals.lacksReplicas()

@@ -86,6 +86,22 @@ final class AofBaseWriter {
         }
     }
 
+    /** Writes the rest of a background write now, and fsyncs the file. Returns null or the failure. */
+    @Nullable
+    Throwable finish() {
+        if (snapshotWriter.task() == SnapshotWriter.Task.AOF_REWRITE) {
+            snapshotWriter.finish();
+        }
+        try {
+            if (file != null) {
+                file.sync();
+            }
+            return null;
+        } catch (UncheckedIOException e) {
+            return e;
+        }
+    }
+
     private void write(IncrementalFsyncSink to, SnapshotWriter.Callback whenWritten) {
         if (asRdb) {
             snapshotWriter.start(SnapshotWriter.Task.AOF_REWRITE, info(), to, whenWritten);

@@ -462,6 +462,20 @@ public final class AppendOnlyFile
         return false;
     }
 
+    /** Removes the changes that were not propagated from the memory. Returns false if the files lack other writes. */
+    public boolean discardUnpropagated() {
+        AofBaseWriter running = base;
+        if (running != null) { // its snapshot precedes those changes
+            Throwable failure = running.finish();
+            if (base == running) {
+                onBaseWritten(running, failure);
+            }
+        }
+        writer.flushAndSync();
+        // The data has fitted before, and the budget still counts it.
+        return state == State.ON && writer.bufferedBytes() == 0 && reload(Memory.UNLIMITED);
+    }
+
     // ---- engine callbacks
 
     @Override
@@ -617,7 +631,8 @@ public final class AppendOnlyFile
         rewriteIfScheduled();
     }
 
-    private void rewriteIfScheduled() {
+    /** Starts a scheduled rewrite now, if that is possible. */
+    public void rewriteIfScheduled() {
         if (scheduled && canRewrite() && !backoff.isActive(env.monotonicMs())) {
             rewrite();
         }

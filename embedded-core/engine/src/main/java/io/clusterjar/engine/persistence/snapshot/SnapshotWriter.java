@@ -170,6 +170,25 @@ public final class SnapshotWriter {
         end(null);
     }
 
+    /** Writes the rest of the current snapshot now, and notifies its listener. */
+    public void finish() {
+        IncrementalSnapshot current = snapshot;
+        if (current == null) {
+            return;
+        }
+        Timers.cancel(nextStep);
+        try {
+            boolean complete = false;
+            while (!complete) {
+                complete = current.write(STEP_BYTES, () -> false);
+            }
+        } catch (UncheckedIOException e) {
+            end(e);
+            return;
+        }
+        end(null);
+    }
+
     private void end(@Nullable UncheckedIOException failure) {
         Callback ended = callback;
         reset();
