@@ -136,11 +136,11 @@ class ReasonCodesPageTest {
                                 + "`--server-version` and `--modules` match the master's.");
             case WRITE_SKIPPED ->
                 row(
-                        "A replica outside a site could not execute a write of its master, so its data differs",
-                        "Never",
-                        "[Force a full resync](../guides/edge/edge-operations.md#skipped-writes) with the master's "
-                                + "`--server-version`, `--modules` and `databases`. If no version has the command, first stop "
-                                + "using it, and delete the keys of new types on the master.");
+                        "A replica outside a site has stopped before a write that it cannot execute, or an earlier "
+                                + "release has skipped one",
+                        "An earlier release has skipped the write, until a full resync",
+                        "[Restart it](../guides/edge/edge-operations.md#a-replica-that-has-stopped) with the "
+                                + "`--server-version`, `--modules` or `databases` that the reason names.");
             case DATA_REPLACED ->
                 row(
                         "A replica outside a site has saved its data before a full resync that removes its own writes or "

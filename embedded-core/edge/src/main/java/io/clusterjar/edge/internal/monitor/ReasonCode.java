@@ -34,7 +34,7 @@ public enum ReasonCode {
     ADDRESS_UNAVAILABLE,
     /** Check the link between a replica and its master. */
     REPLICA_BEHIND,
-    /** A replica lacks a write of its master. Match the master's version and modules, and resync it fully. */
+    /** A replica cannot execute a write of its master. Restart it with the master's version and modules. */
     WRITE_SKIPPED,
     /** A replica has saved its data before a full resync. Restore the file if it is needed, and remove it. */
     DATA_REPLACED,
