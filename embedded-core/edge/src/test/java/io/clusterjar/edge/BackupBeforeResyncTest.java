@@ -142,6 +142,8 @@ class BackupBeforeResyncTest {
         edge = replica().config("repl-diskless-load", load).start();
         String expired = "\374\1\0\0\0\0\0\0\0";
         resync(keys("price", 8) + expired + string("session1", "v") + expired + string("session2", "v"));
+        central.replicate(RespWriter.request("SET", "price0", "replicated"));
+        await("the write has arrived", () -> "replicated".equals(edge.client().get("price0")));
         stop();
         edge = replica().config("repl-diskless-load", load).start();
 
@@ -244,6 +246,18 @@ class BackupBeforeResyncTest {
         edge = replica().start();
 
         assertThat(node().resolve("damaged-1")).exists();
+        assertThat(backups()).hasSize(1);
+    }
+
+    @Test
+    void shouldWriteOneBackupWhenTheLoadFailsAndIsRepeated() throws IOException {
+        edge = replica().config("repl-diskless-load", "swapdb").start();
+        resync(keys("price", 8));
+        central.send(rdb(11, keys("twice", 1) + keys("twice", 1)));
+        awaitReason("duplicate key");
+
+        resync("");
+
         assertThat(backups()).hasSize(1);
     }
 
