@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.actuate.endpoint.SanitizableData;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -40,13 +42,22 @@ class EdgeAutoConfiguration {
         return new EdgeEventRelay(context, listeners);
     }
 
+    @Bean
+    GeneratedPassword clusterjarEdgePassword() {
+        return new GeneratedPassword();
+    }
+
     @Bean(EdgeProperties.BEAN)
     EdgeRedis clusterjarEdge(
-            Environment environment, EdgeEventRelay events, ObjectProvider<EdgeRedisCustomizer> customizers) {
+            Environment environment,
+            EdgeEventRelay events,
+            GeneratedPassword password,
+            ObjectProvider<EdgeRedisCustomizer> customizers) {
         EdgeProperties.rejectTestProperties(environment);
         EdgeDescription description = EdgeBinder.bind(environment);
         // The context closes the machine, after the application's graceful shutdown.
         EdgeRedisBuilder builder = description.builder().shutdownHook(false).listener(events::accept);
+        password.offerTo(builder);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         return description.start(builder);
     }
@@ -89,6 +100,15 @@ class EdgeAutoConfiguration {
         @Bean
         MeterBinder clusterjarEdgeMeters(@Qualifier(EdgeProperties.BEAN) EdgeRedis edge) {
             return new EdgeMetrics(edge);
+        }
+    }
+
+    /** Hides the generated password from the actuator, even if that is configured to show values. */
+    @ConditionalOnClass(SanitizingFunction.class)
+    static class Sanitizing {
+        @Bean
+        SanitizingFunction clusterjarEdgeSanitizer(GeneratedPassword password) {
+            return data -> password.occursIn(data.getValue()) ? data.withValue(SanitizableData.SANITIZED_VALUE) : data;
         }
     }
 
