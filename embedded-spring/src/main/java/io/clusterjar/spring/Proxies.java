@@ -2,6 +2,7 @@ package io.clusterjar.spring;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -34,16 +35,31 @@ final class Proxies {
     /** Returns an object with the interfaces of {@code target}, whose named methods return the given values. */
     static Object overriding(Object target, Map<String, Object> values) {
         return create(
-                (self, method, arguments) -> {
-                    try {
-                        return values.containsKey(method.getName())
-                                ? values.get(method.getName())
-                                : method.invoke(target, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getTargetException();
-                    }
-                },
+                (self, method, arguments) -> values.containsKey(method.getName())
+                        ? values.get(method.getName())
+                        : invoke(target, method, arguments),
                 ClassUtils.getAllInterfaces(target));
+    }
+
+    /** Returns an object that calls {@code target}, and then passes the argument of one method to an observer. */
+    static Object observing(Class<?> type, Object target, String methodName, Consumer<Object> observer) {
+        return create(
+                (self, method, arguments) -> {
+                    Object result = invoke(target, method, arguments);
+                    if (method.getName().equals(methodName)) {
+                        observer.accept(arguments[0]);
+                    }
+                    return result;
+                },
+                type);
+    }
+
+    private static @Nullable Object invoke(Object target, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
     }
 
     /** Returns an {@link Ordered} implementation of an interface with one single-argument method. */

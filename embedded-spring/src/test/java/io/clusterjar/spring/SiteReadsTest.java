@@ -148,7 +148,7 @@ class SiteReadsTest {
                         "spring.data.redis.lettuce.shutdown-timeout=1ms");
     }
 
-    private static void awaitFormed(EdgeRedis edge) {
+    static void awaitFormed(EdgeRedis edge) {
         await().atMost(Duration.ofMinutes(1))
                 .until(edge::health, it -> it.isReady() && it.reasons().isEmpty());
     }
