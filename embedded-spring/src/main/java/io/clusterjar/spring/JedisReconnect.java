@@ -42,7 +42,8 @@ final class JedisReconnect implements BeanPostProcessor, PriorityOrdered {
         if (client != null && call(client, "getClusterNodes") instanceof Map<?, ?> pools) {
             for (Object pool : pools.values()) {
                 DirectFieldAccessor wrapper = new DirectFieldAccessor(pool);
-                Object own = wrapper.isReadableProperty("internalPool") ? wrapper.getPropertyValue("internalPool") : pool;
+                Object own =
+                        wrapper.isReadableProperty("internalPool") ? wrapper.getPropertyValue("internalPool") : pool;
                 call(Objects.requireNonNull(own), "clear");
             }
         }

@@ -45,7 +45,8 @@ final class RedissonReconnect {
     /** Leaves out blocking commands, which Redisson resumes after every reconnect. */
     private static List<Consumer<String>> sentCommands(Channel channel) {
         List<Consumer<String>> sent = new ArrayList<>();
-        if (AttributeKey.exists(QUEUE) && channel.attr(AttributeKey.valueOf(QUEUE)).get() instanceof Collection<?> all) {
+        if (AttributeKey.exists(QUEUE)
+                && channel.attr(AttributeKey.valueOf(QUEUE)).get() instanceof Collection<?> all) {
             for (Object holder : all) {
                 Object command = Objects.requireNonNull(call(holder, "getCommand"));
                 if (!Boolean.TRUE.equals(call(command, "isBlockingCommand"))) {

@@ -21,8 +21,8 @@ final class StrandedChannels {
     /**
      * Creates an instance without channels.
      *
-     * @param sentCommands runs on the event loop, and returns for each unanswered command an action that fails it with a
-     *     message
+     * @param sentCommands runs on the event loop, and returns for each unanswered command an action that fails it with
+     *     a message
      */
     StrandedChannels(AddressWatch watch, Function<Channel, List<Consumer<String>>> sentCommands) {
         this.sentCommands = sentCommands;
