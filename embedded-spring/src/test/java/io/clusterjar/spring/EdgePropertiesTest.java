@@ -53,7 +53,10 @@ class EdgePropertiesTest {
             clusterjar.edge.tls.cert=a          | clusterjar.edge.tls.cert is not a property
             clusterjar.edge.password=${MISSING} | clusterjar.edge.password contains a ${...} placeholder
             clusterjar.edge.replicaOfUser=u     | clusterjar.edge.replica-of-user requires clusterjar.edge.replica-of
-            clusterjar.edge.directory=          | clusterjar.edge.directory is required
+            clusterjar.edge.directory=          | clusterjar.edge.directory is empty
+            clusterjar.edge.peers=              | clusterjar.edge.peers is empty
+            clusterjar.edge.peers=a:1,,c:1      | clusterjar.edge.peers has an empty entry
+            clusterjar.edge.replica-of=         | clusterjar.edge.replica-of is empty
             clusterjar.password=secret          | clusterjar.password belongs to clusterjar.enabled
             clusterjar.config.hz=20             | clusterjar.config belongs to clusterjar.enabled
             clusterjar.enabled=true             | clusterjar.edge.* properties and clusterjar.enabled=true
@@ -139,6 +142,15 @@ class EdgePropertiesTest {
                 .addFirst(new SystemEnvironmentPropertySource(
                         StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, values));
         return environment;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PEERS, peers", "REPLICA_OF, replica-of", "OUTBOX, outbox", "BACKUP_DIRECTORY, backup-directory"})
+    void shouldRefuseAVariableWhenItIsEmptyOrBlank(String variable, String name) {
+        for (String value : List.of("", " ")) {
+            assertThatThrownBy(() -> EdgeBinder.bind(variables(Map.of("CLUSTERJAR_EDGE_" + variable, value))))
+                    .hasMessageStartingWith("clusterjar.edge." + name + " is empty");
+        }
     }
 
     @Test

@@ -55,6 +55,15 @@ class EdgeCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"--peers", "--replica-of", "--outbox", "--backup-directory", "--confirm-replies"})
+    void shouldRefuseAFlagWhenItsValueIsEmpty(String flag) throws Exception {
+        try (Invocation edge = edge("data", Map.of(), flag + "=")) {
+            assertThat(edge.fails(2)).contains(flag + " is empty");
+        }
+        assertThat(home.resolve("data")).doesNotExist();
+    }
+
     @Test
     void shouldTakeSecretsFromVariablesAndFilesAndNeverPrintThem() throws Exception {
         Path file = Files.writeString(home.resolve("password"), "central-secret\r\n");

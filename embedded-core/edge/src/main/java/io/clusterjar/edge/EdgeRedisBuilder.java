@@ -77,6 +77,9 @@ public final class EdgeRedisBuilder {
     private @Nullable Boolean confirmReplies;
 
     EdgeRedisBuilder(Path directory) {
+        if (directory.toString().isBlank()) {
+            throw new IllegalArgumentException("directory is empty. Name a directory for the data");
+        }
         this.directory = directory;
         storage = Storage.directory(directory);
     }
@@ -120,7 +123,7 @@ public final class EdgeRedisBuilder {
 
     /** Sets the password of the default user. The in-process client needs none. */
     public EdgeRedisBuilder password(String password) {
-        if (Objects.requireNonNull(password, "password").isEmpty()) {
+        if (Objects.requireNonNull(password, "password").isBlank()) {
             throw new IllegalArgumentException("password is empty. Leave it out to run without one");
         }
         this.password = password;
@@ -191,8 +194,8 @@ public final class EdgeRedisBuilder {
     }
 
     /**
-     * Reads the users from an ACL file at every start. {@code ACL SAVE} writes a copy into the data directory, which
-     * the next start sets aside with a warning. If the default user cannot serve the in-process client, a user {@code
+     * Reads the users from an ACL file at every start. A machine refuses {@code ACL SAVE} and {@code ACL LOAD}, so edit
+     * the file and restart the machine. If the default user cannot serve the in-process client, a user {@code
      * clusterjar} with a random password is added for it.
      */
     public EdgeRedisBuilder aclFile(Path file) {

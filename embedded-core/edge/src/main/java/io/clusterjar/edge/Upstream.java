@@ -62,7 +62,7 @@ public final class Upstream {
     }
 
     private Upstream withLogin(@Nullable String user, String password) {
-        if (Objects.requireNonNull(password, "password").isEmpty()) {
+        if (Objects.requireNonNull(password, "password").isBlank()) {
             throw new IllegalArgumentException("password is empty. Leave it out if the upstream server has none");
         }
         return new Upstream(new UpstreamSettings(host(), port(), user, password, null), tls, checksHostName);

@@ -143,7 +143,7 @@ class EdgeOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            directory=                                   | --directory is required
+            directory=                                   | --directory is empty
             directory=classpath:data                     | --directory=classpath:data must be a path in the file system
             port=x                                       | --port=x is not a whole number
             port=4294967297                              | --port=4294967297 is out of range
@@ -207,28 +207,12 @@ class EdgeOptionsTest {
                 .withMessageContaining(message);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            peers=            | --peers is empty, so this machine is a master on its own
-            replica-of=       | --replica-of is empty, so this machine is a master on its own
-            outbox=           | --outbox is empty, so this machine has no outbox
-            backup-directory= | --backup-directory is empty, so this machine takes no backups
-            """)
-    void shouldWarnWhenAnEmptyValueChangesWhatTheMachineDoes(String settings, String warning) {
-        EdgeDescription description = describe(settings);
-
-        description.start(description.builder()).close();
-
-        assertThat(CapturedLog.lines()).anyMatch(line -> line.startsWith("WARNING " + warning));
-    }
-
     @Test
-    void shouldRefuseEmptyPeersWhenTheDirectoryBelongsToASite() throws IOException {
+    void shouldRefuseMissingPeersWhenTheDirectoryBelongsToASite() throws IOException {
         int port = FreePorts.consecutive(2);
-        EdgeDescription site = describe("replica-of= replicas=0 port=" + port + " peers=127.0.0.1:" + port);
+        EdgeDescription site = describe("replicas=0 port=" + port + " peers=127.0.0.1:" + port);
         site.start(site.builder()).close();
-        assertThat(CapturedLog.lines()).noneMatch(line -> line.contains("is empty"));
-        EdgeDescription alone = describe("peers=");
+        EdgeDescription alone = describe("name=alone");
 
         for (String record : List.of(Files.readString(file("deployment.conf")), "", "\0\0\0")) {
             Files.writeString(file("deployment.conf"), record);

@@ -49,7 +49,9 @@ final class EdgeFlags {
     static EdgeDescription read(CommandSpec command, List<EdgeOption> table, Context context) {
         EdgeDescription description = new EdgeDescription(table, EdgeOption::flag);
         for (EdgeOption option : table) {
-            Object value = command.findOption(option.flag()).getValue();
+            OptionSpec flag = command.findOption(option.flag());
+            // The parser converts an empty boolean to false.
+            Object value = option.kind() == Kind.FLAG && flag.originalStringValues().contains("") ? "" : flag.getValue();
             if (value != null) {
                 description.set(
                         option,

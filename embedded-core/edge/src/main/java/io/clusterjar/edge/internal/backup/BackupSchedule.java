@@ -15,7 +15,7 @@ public record BackupSchedule(Path directory, Duration interval, int keep) {
     public BackupSchedule {
         Objects.requireNonNull(directory, "directory");
         Objects.requireNonNull(interval, "interval");
-        if (directory.toString().isEmpty()) {
+        if (directory.toString().isBlank()) {
             throw new IllegalArgumentException("directory is empty. Name a directory for the backups");
         } else if (interval.compareTo(MIN_INTERVAL) < 0 || interval.compareTo(MAX_INTERVAL) > 0) {
             throw new IllegalArgumentException("interval=" + interval + " must be from 1 second to 366 days");

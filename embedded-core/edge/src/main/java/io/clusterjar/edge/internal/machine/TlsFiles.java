@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 public record TlsFiles(@Nullable Path certificate, @Nullable Path key, Path ca) {
     /** Returns the files that {@code clusterjar edge certificates} writes for a machine. */
     public static TlsFiles in(Path directory) {
+        if (directory.toString().isBlank()) {
+            throw new IllegalArgumentException("directory is empty. Name the directory of the certificates");
+        }
         return new TlsFiles(
                 directory.resolve("machine.crt"), directory.resolve("machine.key"), directory.resolve("ca.crt"));
     }

@@ -5,11 +5,9 @@ import io.clusterjar.edge.EdgeRedis;
 import io.clusterjar.edge.EdgeRedisBuilder;
 import io.clusterjar.edge.Upstream;
 import io.clusterjar.edge.internal.options.EdgeOption.Kind;
-import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.frameworks.OptionType;
 import io.clusterjar.frameworks.RedisParameters;
 import io.clusterjar.internal.settings.UserFile;
-import java.lang.System.Logger.Level;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +35,6 @@ public final class EdgeDescription {
     private final List<EdgeOption> table;
     private final Function<EdgeOption, String> spelling;
     private final Map<String, Value> values = new LinkedHashMap<>();
-    /** The labels of the options that were given an empty value, by name. */
-    private final Map<String, String> empty = new LinkedHashMap<>();
 
     /**
      * Creates an empty description.
@@ -51,27 +48,24 @@ public final class EdgeDescription {
     }
 
     /**
-     * Sets an option. Empty texts leave it unset. An empty password, ACL or TLS option is an error, because it usually
-     * comes from a variable that was meant to be set.
+     * Sets an option. An empty or blank value, or such an entry of a list, is an error, because it usually comes from a
+     * variable that was meant to be set.
      *
      * @param label the property, flag or variable as the user typed it
      * @param texts one text, unless the option is repeatable
      */
     public void set(EdgeOption option, String label, List<String> texts) {
-        boolean isSecret = option.kind() == Kind.SECRET;
-        boolean guardsAccess = option.name().matches(".*(password|acl|tls).*");
-        List<String> given = texts.stream()
-                .map(text -> isSecret ? text : text.strip())
-                .filter(text -> !text.isEmpty())
-                .toList();
-        if (given.isEmpty() && guardsAccess) {
+        if (texts.stream().allMatch(String::isBlank)) {
             throw new IllegalArgumentException(label + " is empty. Give it a value, or leave it out");
+        } else if (texts.stream()
+                .flatMap(text -> option.kind() == Kind.WORDS ? Arrays.stream(text.split(",", -1)) : Stream.of(text))
+                .anyMatch(String::isBlank)) {
+            throw new IllegalArgumentException(label + " has an empty entry. Give it a value, or remove it");
         }
-        if (given.isEmpty()) {
-            empty.put(option.name(), label);
-        } else {
-            values.put(option.name(), new Value(option, label, given));
-        }
+        List<String> given = option.kind() == Kind.SECRET
+                ? texts
+                : texts.stream().map(String::strip).toList();
+        values.put(option.name(), new Value(option, label, given));
     }
 
     /** Returns true if the option of this name is set. */
@@ -120,35 +114,13 @@ public final class EdgeDescription {
     /** Starts a builder from {@link #builder()}, and replaces the builder's names for options in its errors. */
     public EdgeRedis start(EdgeRedisBuilder builder) {
         try {
-            EdgeRedis edge = builder.start();
-            warnOfEmptyOptions();
-            return edge;
+            return builder.start();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(withLabels(String.valueOf(e.getMessage())), e);
         } catch (StartFailedException e) {
             String message = withLabels(String.valueOf(e.getMessage()));
             throw message.equals(e.getMessage()) ? e : new StartFailedException(message, e);
         }
-    }
-
-    /** An empty value usually comes from a variable that was meant to be set. */
-    private void warnOfEmptyOptions() {
-        empty.forEach((name, label) -> {
-            String effect =
-                    switch (name) {
-                        case "peers", "replica-of" ->
-                            has("peers") || has("replica-of") ? null : "is a master on its own";
-                        case "outbox" -> "has no outbox";
-                        case "backup-directory" -> "takes no backups";
-                        default -> null;
-                    };
-            if (effect != null) {
-                LazyLogger.of("io.clusterjar.edge")
-                        .log(
-                                Level.WARNING,
-                                label + " is empty, so this machine " + effect + ". Give it a value, or leave it out");
-            }
-        });
     }
 
     private String withLabels(String message) {

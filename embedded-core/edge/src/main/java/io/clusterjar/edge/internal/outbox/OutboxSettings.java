@@ -16,7 +16,7 @@ public record OutboxSettings(
 
     /** Returns the key of the hash that holds the cursors of a stream. It is in the stream's hash slot. */
     public static String cursorsKey(String stream) {
-        if (stream.isEmpty()) {
+        if (stream.isBlank()) {
             throw new IllegalArgumentException("stream is empty. Name the central stream, such as events:shop-1");
         }
         int open = stream.indexOf('{');
