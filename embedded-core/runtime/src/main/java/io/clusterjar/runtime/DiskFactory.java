@@ -3,6 +3,7 @@ package io.clusterjar.runtime;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.runtime.disk.MemoryDisk;
+import io.clusterjar.runtime.os.FileAccess;
 import io.clusterjar.runtime.os.FileDisk;
 import io.clusterjar.runtime.os.FileUnlinker;
 import java.io.IOException;
@@ -22,18 +23,19 @@ public interface DiskFactory {
      * Opens the disk of the named node.
      *
      * @param memory the budget for in-memory files
+     * @param access applies to new directories and files
      * @throws java.io.UncheckedIOException if the disk cannot be opened
      */
-    Disk disk(String node, Memory memory);
+    Disk disk(String node, Memory memory, FileAccess access);
 
     /**
      * Opens a disk for the deployment's own metadata, or returns empty if nothing outlives the deployment.
      *
      * @throws java.io.UncheckedIOException if the disk cannot be opened
      */
-    default Optional<Disk> deploymentDisk() {
+    default Optional<Disk> deploymentDisk(FileAccess access) {
         Optional<Path> root = directory();
-        return root.isPresent() ? Optional.of(new FileDisk(root.get())) : Optional.empty();
+        return root.isPresent() ? Optional.of(new FileDisk(root.get(), access, null)) : Optional.empty();
     }
 
     /** Returns the persistent directory, if there is one. */
@@ -60,8 +62,8 @@ public interface DiskFactory {
 
     record Temporary(Path path) implements DiskFactory {
         @Override
-        public Disk disk(String node, Memory memory) {
-            return new FileDisk(path.resolve(node));
+        public Disk disk(String node, Memory memory, FileAccess access) {
+            return new FileDisk(path.resolve(node), access, null);
         }
 
         @Override
@@ -83,15 +85,15 @@ public interface DiskFactory {
 
     record InMemory() implements DiskFactory {
         @Override
-        public Disk disk(String node, Memory memory) {
+        public Disk disk(String node, Memory memory, FileAccess access) {
             return new MemoryDisk("/" + node, memory);
         }
     }
 
     record InDirectory(Path path) implements DiskFactory {
         @Override
-        public Disk disk(String node, Memory memory) {
-            return new FileDisk(path.resolve(node));
+        public Disk disk(String node, Memory memory, FileAccess access) {
+            return new FileDisk(path.resolve(node), access, null);
         }
 
         @Override

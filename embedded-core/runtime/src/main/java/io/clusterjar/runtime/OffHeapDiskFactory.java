@@ -4,7 +4,11 @@ import io.clusterjar.engine.port.disk.BlobStoreProvider;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.port.disk.OffHeapConfig;
 import io.clusterjar.engine.port.memory.Memory;
+import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileAccess;
 import io.clusterjar.runtime.os.FileDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -40,20 +44,28 @@ public record OffHeapDiskFactory(Path path, long entries, int averageBytes, long
     }
 
     @Override
-    public Optional<Disk> deploymentDisk() {
+    public Optional<Disk> deploymentDisk(FileAccess access) {
         checkJvm(); // a start opens this disk first
-        return DiskFactory.super.deploymentDisk();
+        return DiskFactory.super.deploymentDisk(access);
     }
 
     @Override
-    public Disk disk(String node, Memory memory) {
+    public Disk disk(String node, Memory memory, FileAccess access) {
         Path directory = path.resolve(node);
         long bytes = heapBytes == AUTO_HEAP_BYTES
                 ? Math.min(MAX_AUTO_BYTES, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR)
                 : heapBytes;
         OffHeapConfig offHeap = new OffHeapConfig(
                 provider().opener(directory.resolve(VALUES).toString(), entries, averageBytes), bytes, tailBytes);
-        return new FileDisk(directory, offHeap);
+        if (access == FileAccess.OWNER_ONLY) { // the store creates its files with the default mode
+            try {
+                access.createDirectories(directory.resolve(VALUES));
+            } catch (IOException e) {
+                throw new UncheckedIOException(
+                        "Cannot create " + directory.resolve(VALUES) + ": " + ConfigFiles.reason(e), e);
+            }
+        }
+        return new FileDisk(directory, access, offHeap);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.internal.launch.OutsideNodes;
 import io.clusterjar.internal.process.ProcessExport;
 import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -43,11 +44,11 @@ public final class DataExport {
         deployment.requireManaged(portable ? "exportPortableData(..)" : "exportData(..)");
         Path target = file.toAbsolutePath();
         try {
-            RdbFiles.replace(target, (out, temporary) -> {
+            RdbFiles.replace(target, FileAccess.DEFAULT, (out, temporary) -> {
                 DefinitionCommands commands = portable ? new DefinitionCommands() : null;
                 deployment.atSafepoint(() -> write(deployment, RdbFiles.sinkOf(out), commands));
                 if (commands != null) {
-                    RdbFiles.writeCommands(target, commands);
+                    RdbFiles.writeCommands(target, FileAccess.DEFAULT, commands);
                 }
             });
         } catch (IOException e) {

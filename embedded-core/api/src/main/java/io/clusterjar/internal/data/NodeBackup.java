@@ -12,6 +12,7 @@ import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.ManagedNode;
 import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileAccess;
 import io.clusterjar.runtime.os.FileDisk;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public final class NodeBackup {
     public static long write(Server server, Path dataDirectory, Path file) {
         NodeBackup backup = new NodeBackup(server, dataDirectory, file.toAbsolutePath());
         try {
-            RdbFiles.replace(backup.file, backup::writeAndVerify);
+            RdbFiles.replace(backup.file, FileAccess.OWNER_ONLY, backup::writeAndVerify);
             return backup.keys;
         } catch (IOException e) {
             throw new UncheckedIOException(backup.message(ConfigFiles.reason(e)), e);

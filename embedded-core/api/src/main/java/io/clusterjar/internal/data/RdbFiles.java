@@ -13,6 +13,7 @@ import io.clusterjar.engine.persistence.rdb.RdbSink;
 import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.Value;
 import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileAccess;
 import io.clusterjar.runtime.os.FileDisk;
 import io.clusterjar.runtime.os.FileUnlinker;
 import java.io.FileOutputStream;
@@ -44,25 +45,20 @@ public final class RdbFiles {
     /**
      * Writes and syncs a temporary file, and renames it to {@code file}, whose permissions it keeps. After a failure
      * that file is unchanged.
+     *
+     * @param access applies to a new file, and to the directories that it needs
      */
-    public static void replace(Path file, Content content) throws IOException {
+    public static void replace(Path file, FileAccess access, Content content) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IOException(Files.isDirectory(file) ? "Is a directory" : "Not a regular file");
         }
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path directory = Objects.requireNonNull(target.getParent());
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
+        access.createDirectories(directory);
         Path temporary = directory.resolve("temp-" + UUID.randomUUID() + ".rdb");
         PosixFileAttributeView view = Files.getFileAttributeView(target, PosixFileAttributeView.class);
         PosixFileAttributes replaced = view != null && Files.exists(target) ? view.readAttributes() : null;
-        if (replaced == null) {
-            Files.createFile(temporary);
-        } else {
-            Files.createFile(
-                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
+        (replaced == null ? access : FileAccess.OWNER_ONLY).createFile(temporary);
         try {
             // Not a FileChannel, which would close if the thread that runs the node were interrupted.
             try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
@@ -120,8 +116,8 @@ public final class RdbFiles {
     }
 
     /** Replaces the file that holds the definitions of a portable RDB. */
-    public static void writeCommands(Path file, DefinitionCommands commands) throws IOException {
-        replace(commandsOf(file), (out, temporary) -> commands.writeTo(sinkOf(out)));
+    public static void writeCommands(Path file, FileAccess access, DefinitionCommands commands) throws IOException {
+        replace(commandsOf(file), access, (out, temporary) -> commands.writeTo(sinkOf(out)));
     }
 
     public static RdbSink sinkOf(FileOutputStream out) {

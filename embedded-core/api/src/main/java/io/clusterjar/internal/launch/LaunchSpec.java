@@ -2,10 +2,13 @@ package io.clusterjar.internal.launch;
 
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
+import io.clusterjar.engine.port.disk.Disk;
+import io.clusterjar.engine.port.memory.Memory;
 import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.internal.launch.DataLoader.Source;
 import io.clusterjar.internal.settings.ClockSettings;
 import io.clusterjar.runtime.DiskFactory;
+import io.clusterjar.runtime.os.FileAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -73,6 +76,14 @@ public record LaunchSpec(
                 .map(NodeDefinition::onFreePort)
                 .forEach(all::add);
         return withDefinitions(all);
+    }
+
+    FileAccess fileAccess() {
+        return production ? FileAccess.OWNER_ONLY : FileAccess.DEFAULT;
+    }
+
+    Disk openDisk(NodeDefinition node, Memory memory) {
+        return disks.disk(node.name(), memory, fileAccess());
     }
 
     /** Returns the configuration for added nodes: that of the first node, without its bus port. */

@@ -75,7 +75,7 @@ public final class Launcher implements AutoCloseable {
         Launcher launcher = new Launcher(spec, runtime, layout);
         try {
             launcher.data = DataLoader.of(spec);
-            Disk disk = spec.disks().deploymentDisk().orElse(null);
+            Disk disk = spec.disks().deploymentDisk(spec.fileAccess()).orElse(null);
             if (disk != null) {
                 launcher.files = new DeploymentFiles(disk, launcher.roster, layout);
                 launcher.lifecycle.setFiles(launcher.files);
@@ -103,7 +103,7 @@ public final class Launcher implements AutoCloseable {
 
     /** Creates a stopped node and opens its disk. */
     private ManagedNode createNode(int index, NodeDefinition definition) {
-        return new ManagedNode(index, definition, spec.disks().disk(definition.name(), runtime.memory()));
+        return new ManagedNode(index, definition, spec.openDisk(definition, runtime.memory()));
     }
 
     private ManagedNode createAddedNode(int index) {

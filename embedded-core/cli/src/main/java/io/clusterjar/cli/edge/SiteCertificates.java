@@ -3,9 +3,9 @@ package io.clusterjar.cli.edge;
 import static java.util.Objects.requireNonNull;
 
 import io.clusterjar.cli.support.CommandException;
-import io.clusterjar.cli.support.OwnerOnly;
 import io.clusterjar.edge.internal.machine.TlsFiles;
 import io.clusterjar.runtime.os.FileUnlinker;
+import io.clusterjar.runtime.os.OwnerOnly;
 import io.clusterjar.runtime.tls.CertificateAuthority;
 import io.clusterjar.runtime.tls.CertificateAuthority.Period;
 import io.clusterjar.runtime.tls.Credentials;

@@ -2,6 +2,7 @@ package io.clusterjar.cli.support;
 
 import static java.util.Objects.requireNonNull;
 
+import io.clusterjar.runtime.os.OwnerOnly;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

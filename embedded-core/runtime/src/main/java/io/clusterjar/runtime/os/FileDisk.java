@@ -22,7 +22,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +50,7 @@ public final class FileDisk implements Disk {
     private final String shareName;
 
     private final FilePlatform platform;
+    private final FileAccess access;
     private final Closeable lock;
     private final @Nullable OffHeapConfig offHeap;
 
@@ -60,12 +60,12 @@ public final class FileDisk implements Disk {
      * @throws UncheckedIOException if another node uses it, or it is not writable
      */
     public FileDisk(Path directory) {
-        this(directory, "", null, FilePlatform.SYSTEM);
+        this(directory, FileAccess.DEFAULT, null);
     }
 
-    /** Locks a directory that also holds an off-heap store, which is closed with this disk. */
-    public FileDisk(Path directory, OffHeapConfig offHeap) {
-        this(directory, "", offHeap, FilePlatform.SYSTEM);
+    /** Locks a directory whose new files get {@code access}. An off-heap store in it is closed with this disk. */
+    public FileDisk(Path directory, FileAccess access, @Nullable OffHeapConfig offHeap) {
+        this(directory, "", offHeap, FilePlatform.SYSTEM, access);
     }
 
     /**
@@ -76,11 +76,12 @@ public final class FileDisk implements Disk {
      * @throws UncheckedIOException if another node uses that name. A read-only directory is used without a lock.
      */
     public FileDisk(Path directory, String shareName) {
-        this(directory, shareName, null, FilePlatform.SYSTEM);
+        this(directory, shareName, null, FilePlatform.SYSTEM, FileAccess.DEFAULT);
     }
 
-    FileDisk(Path directory, String shareName, @Nullable OffHeapConfig offHeap, FilePlatform platform) {
+    FileDisk(Path directory, String shareName, @Nullable OffHeapConfig offHeap, FilePlatform platform, FileAccess access) {
         this.platform = platform;
+        this.access = access;
         this.offHeap = offHeap;
         this.directory = directory.toAbsolutePath().normalize();
         Path namedFile = this.directory.resolve(shareName).normalize();
@@ -89,7 +90,7 @@ public final class FileDisk implements Disk {
                 ? this.directory.resolve(LOCK_NAME)
                 : namedFile.resolveSibling(LOCK_NAME + "-" + namedFile.getFileName());
         try {
-            SymbolicLinks.createDirectories(this.directory);
+            access.createDirectories(this.directory);
             // Redis starts in a read-only directory and fails only when it has to write.
             boolean unlocked = !shareName.isEmpty() && platform.isReadOnly(folderOf(locked));
             lock = unlocked ? () -> {} : DirectoryLock.acquire(locked, this.directory, platform);
@@ -116,8 +117,8 @@ public final class FileDisk implements Disk {
     public void replace(String name, byte[] content, boolean sync) {
         Path target = resolve(name);
         try {
-            SymbolicLinks.createDirectories(folderOf(target));
-            replace(target, content, sync, platform);
+            access.createDirectories(folderOf(target));
+            replace(target, content, sync, platform, access);
         } catch (IOException e) {
             throw failed("replacing", name, e);
         }
@@ -125,7 +126,7 @@ public final class FileDisk implements Disk {
 
     /** Like {@link #replace(String, byte[], boolean)}, for any absolute path. */
     public static void replace(Path target, byte[] content, boolean sync) throws IOException {
-        replace(target, content, sync, FilePlatform.SYSTEM);
+        replace(target, content, sync, FilePlatform.SYSTEM, FileAccess.DEFAULT);
     }
 
     /** Makes the renames in a directory durable. A directory that may be written but not read cannot be synced. */
@@ -135,8 +136,10 @@ public final class FileDisk implements Disk {
         }
     }
 
-    private static void replace(Path target, byte[] content, boolean sync, FilePlatform platform) throws IOException {
+    private static void replace(Path target, byte[] content, boolean sync, FilePlatform platform, FileAccess access)
+            throws IOException {
         Path temporary = target.resolveSibling(TEMPORARY_PREFIX + target.getFileName());
+        access.beforeOpening(temporary);
         try (FileOutputStream file = new FileOutputStream(temporary.toFile())) {
             file.write(content);
             if (sync && platform.syncFlushesDrive()) {
@@ -160,15 +163,11 @@ public final class FileDisk implements Disk {
 
     @Override
     public Appender createPrivate(String name) {
-        Path target = resolve(name);
-        if (DirectorySync.isPosix(target)) {
-            try {
-                Files.deleteIfExists(target);
-                Files.createFile(
-                        target, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            } catch (IOException e) {
-                throw failed("opening", name, e);
-            }
+        try {
+            Files.deleteIfExists(resolve(name));
+            FileAccess.OWNER_ONLY.beforeOpening(resolve(name));
+        } catch (IOException e) {
+            throw failed("opening", name, e);
         }
         return create(name);
     }
@@ -182,8 +181,9 @@ public final class FileDisk implements Disk {
         Path target = resolve(name);
         try {
             Path folder = folderOf(target);
-            SymbolicLinks.createDirectories(folder);
+            access.createDirectories(folder);
             boolean created = !Files.exists(target);
+            access.beforeOpening(target);
             FileAppender file = new FileAppender(name, target, platform);
             try {
                 file.truncate(empty ? 0 : Long.MAX_VALUE);
@@ -212,7 +212,7 @@ public final class FileDisk implements Disk {
         boolean moves = !folderOf(source).equals(folderOf(target));
         Runnable finish = unlinkDeferred(target, "renaming", from, () -> {
             if (moves && !Files.isDirectory(folderOf(target))) {
-                SymbolicLinks.createDirectories(folderOf(target));
+                access.createDirectories(folderOf(target));
                 DirectorySync.sync(folderOf(folderOf(target)), platform);
             }
             new FileUnlinker(platform).rename(source, target);

@@ -8,16 +8,6 @@ import java.nio.file.Path;
 final class SymbolicLinks {
     private SymbolicLinks() {}
 
-    /** Creates a directory unless it exists. Early builds of JDK 17 would refuse a link to a directory. */
-    static void createDirectories(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            for (Path path = directory; path != null; path = path.getParent()) {
-                requireTarget(path);
-            }
-            Files.createDirectories(directory);
-        }
-    }
-
     /** Throws if the path is a link without a reachable target. */
     static void requireTarget(Path path) throws IOException {
         if (Files.isSymbolicLink(path) && !Files.exists(path)) {

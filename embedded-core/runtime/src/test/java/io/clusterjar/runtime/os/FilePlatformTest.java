@@ -51,7 +51,7 @@ class FilePlatformTest {
                 return FilePlatform.super.openForSync(Path.of("/dev/null"));
             }
         };
-        try (FileDisk disk = new FileDisk(directory, "", null, einval)) {
+        try (FileDisk disk = new FileDisk(directory, "", null, einval, FileAccess.DEFAULT)) {
             disk.replace("a", CONTENT);
             disk.create("b").close();
             disk.rename("a", "c");
@@ -72,7 +72,7 @@ class FilePlatformTest {
                 return channel;
             }
         };
-        try (FileDisk disk = new FileDisk(directory, "", null, broken)) {
+        try (FileDisk disk = new FileDisk(directory, "", null, broken, FileAccess.DEFAULT)) {
             assertThatThrownBy(() -> disk.replace("a", CONTENT)).hasCauseInstanceOf(ClosedChannelException.class);
         }
     }
@@ -80,7 +80,7 @@ class FilePlatformTest {
     @Test
     void shouldReadWithoutALockWhenAServersDirectoryIsReadOnly() throws IOException {
         Files.write(directory.resolve("dump.rdb"), CONTENT);
-        try (FileDisk disk = new FileDisk(directory, "port-6379", null, READ_ONLY)) {
+        try (FileDisk disk = new FileDisk(directory, "port-6379", null, READ_ONLY, FileAccess.DEFAULT)) {
             disk.delete("temp-save.rdb");
 
             assertThat(disk.read("dump.rdb")).isEqualTo(CONTENT);
@@ -90,7 +90,7 @@ class FilePlatformTest {
 
     @Test
     void shouldRefuseAReadOnlyDirectoryWhenItIsTheStorageOfADeployment() {
-        assertThatThrownBy(() -> new FileDisk(directory, "", null, READ_ONLY))
+        assertThatThrownBy(() -> new FileDisk(directory, "", null, READ_ONLY, FileAccess.DEFAULT))
                 .hasMessageEndingWith("Read-only file system");
         new FileDisk(directory).close();
     }
@@ -114,7 +114,7 @@ class FilePlatformTest {
                 return channel;
             }
         };
-        try (FileDisk disk = new FileDisk(directory, "", null, macOs)) {
+        try (FileDisk disk = new FileDisk(directory, "", null, macOs, FileAccess.DEFAULT)) {
             disk.replace("nodes.conf", CONTENT);
             try (Disk.Appender file = disk.create("log")) {
                 Thread.currentThread().interrupt();

@@ -57,7 +57,7 @@ class FileUnlinkerTest {
     @Test
     void shouldReplaceRenameAndDeleteOnceTheFileIsFree() {
         Scanned platform = new Scanned();
-        try (FileDisk disk = new FileDisk(directory, "", null, platform)) {
+        try (FileDisk disk = new FileDisk(directory, "", null, platform, FileAccess.DEFAULT)) {
             platform.busyMs += 300;
             disk.replace("a", CONTENT);
             platform.busyMs += FileUnlinker.MAX_RETRY_MS;
@@ -74,7 +74,7 @@ class FileUnlinkerTest {
     void shouldFailWhenTheFileStaysInUse() {
         Scanned platform = new Scanned();
         platform.busyMs = Long.MAX_VALUE;
-        try (FileDisk disk = new FileDisk(directory, "", null, platform)) {
+        try (FileDisk disk = new FileDisk(directory, "", null, platform, FileAccess.DEFAULT)) {
             assertThatThrownBy(() -> disk.replace("a", CONTENT)).hasMessage("replacing a: Permission denied");
 
             assertThat(platform.waitedMs).isEqualTo(FileUnlinker.MAX_RETRY_MS);
@@ -84,7 +84,7 @@ class FileUnlinkerTest {
     @Test
     void shouldNotRetryWhenTheSourceIsMissing() {
         Scanned platform = new Scanned();
-        try (FileDisk disk = new FileDisk(directory, "", null, platform)) {
+        try (FileDisk disk = new FileDisk(directory, "", null, platform, FileAccess.DEFAULT)) {
             assertThatThrownBy(() -> disk.rename("a", "b")).isInstanceOf(UncheckedIOException.class);
 
             assertThat(platform.waitedMs).isZero();
@@ -100,7 +100,7 @@ class FileUnlinkerTest {
             }
         };
         platform.busyMs = 300;
-        try (FileDisk disk = new FileDisk(directory, "", null, platform)) {
+        try (FileDisk disk = new FileDisk(directory, "", null, platform, FileAccess.DEFAULT)) {
             assertThatThrownBy(() -> disk.replace("a", CONTENT)).isInstanceOf(UncheckedIOException.class);
 
             assertThat(platform.waitedMs).isZero();
@@ -120,7 +120,7 @@ class FileUnlinkerTest {
                 FileDisk.close(reader, "a");
             }
         };
-        try (FileDisk disk = new FileDisk(directory, "", null, platform)) {
+        try (FileDisk disk = new FileDisk(directory, "", null, platform, FileAccess.DEFAULT)) {
             disk.replace("a", new byte[] {'b'});
         }
 

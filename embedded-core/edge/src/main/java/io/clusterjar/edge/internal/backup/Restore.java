@@ -8,6 +8,7 @@ import io.clusterjar.engine.persistence.rdb.CorruptRdbException;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.data.RdbFiles;
 import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileAccess;
 import io.clusterjar.runtime.os.FileDisk;
 import io.clusterjar.runtime.os.FileUnlinker;
 import java.io.FileOutputStream;
@@ -161,7 +162,7 @@ public final class Restore {
      *     replaced, or a file cannot be read or written
      */
     public void run(ServerConfig config) {
-        try (FileDisk locked = new FileDisk(directory)) {
+        try (FileDisk locked = new FileDisk(directory, FileAccess.OWNER_ONLY, null)) {
             if (!wasRestored()) {
                 install(locked, config);
             }
@@ -251,9 +252,11 @@ public final class Restore {
     }
 
     private long copyAndVerify(ServerConfig config) throws IOException {
-        Path staging = Files.createDirectory(directory.resolve(UNVERIFIED));
+        Path staging = directory.resolve(UNVERIFIED);
+        FileAccess.OWNER_ONLY.createDirectories(staging);
         Path copy = staging.resolve(
                 config.path(config.flag(ConfigKey.APPENDONLY) ? ConfigKey.APPENDFILENAME : ConfigKey.DBFILENAME));
+        FileAccess.OWNER_ONLY.createFile(copy);
         try (FileOutputStream out = new FileOutputStream(copy.toFile())) {
             Files.copy(file, out);
             out.getFD().sync();

@@ -17,6 +17,7 @@ import io.clusterjar.engine.site.events.EventBacklog;
 import io.clusterjar.engine.site.request.SiteRequest;
 import io.clusterjar.internal.client.Reply;
 import io.clusterjar.internal.deployment.Server;
+import io.clusterjar.runtime.os.FileAccess;
 import io.clusterjar.runtime.os.FileDisk;
 import io.clusterjar.runtime.os.NameResolver;
 import java.io.IOException;
@@ -99,7 +100,7 @@ public final class OutboxService implements AutoCloseable {
 
     private DeliveredLog newLog(Path directory, OutboxSettings settings) {
         return new DeliveredLog(
-                () -> new FileDisk(directory),
+                () -> new FileDisk(directory, FileAccess.OWNER_ONLY, null),
                 settings.stream(),
                 new QueueLimits(settings.maxEvents(), settings.maxBytes()),
                 OutboxService::clockMs,

@@ -18,6 +18,7 @@ import io.clusterjar.engine.store.Value;
 import io.clusterjar.engine.util.QuotedText;
 import io.clusterjar.internal.data.RdbFiles;
 import io.clusterjar.runtime.os.ConfigFiles;
+import io.clusterjar.runtime.os.FileAccess;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,14 +86,14 @@ final class SnapshotMerger {
     static long write(Requests requests, Masters masters, Path file, boolean portable, Runnable onDownloaded) {
         long[] keys = new long[1];
         try {
-            RdbFiles.replace(file, (out, temporary) -> {
+            RdbFiles.replace(file, FileAccess.OWNER_ONLY, (out, temporary) -> {
                 SnapshotMerger merger = new SnapshotMerger(requests, masters, out, temporary, portable);
                 merger.merge();
                 onDownloaded.run();
                 out.getFD().sync();
                 keys[0] = RdbFiles.verify(temporary, merger.config, requests::keepAlive);
                 if (merger.portable != null) {
-                    RdbFiles.writeCommands(file, merger.portable);
+                    RdbFiles.writeCommands(file, FileAccess.OWNER_ONLY, merger.portable);
                 }
             });
             return keys[0];

@@ -1,18 +1,22 @@
-package io.clusterjar.cli.support;
+package io.clusterjar.runtime.os;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,9 +40,29 @@ class OwnerOnlyTest {
         assertThat(allowed(Optional.empty())).containsExactly(OWNER);
     }
 
+    @Test
+    void shouldPassTheAccessListOfADirectoryOnToItsContent() throws IOException {
+        AclFileAttributeView view = new WorldReadableFile();
+
+        OwnerOnly.restrict(view, Optional.empty(), true);
+
+        assertThat(view.getAcl().get(0).flags())
+                .containsExactlyInAnyOrder(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT);
+    }
+
+    @Test
+    void shouldCreateDirectoriesAndFilesWhenTheFileSystemHasNoPermissions(@TempDir Path directory) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(directory.resolve("volume.zip"), Map.of("create", "true"))) {
+            FileAccess.OWNER_ONLY.createDirectories(zip.getPath("/data/node-1"));
+            FileAccess.OWNER_ONLY.createFile(zip.getPath("/data/node-1/backup.rdb"));
+
+            assertThat(zip.getPath("/data/node-1/backup.rdb")).isRegularFile();
+        }
+    }
+
     private static List<UserPrincipal> allowed(Optional<UserPrincipal> user) throws IOException {
         AclFileAttributeView view = new WorldReadableFile();
-        OwnerOnly.restrict(view, user);
+        OwnerOnly.restrict(view, user, false);
         assertThat(view.getAcl()).allSatisfy(entry -> {
             assertThat(entry.type()).isEqualTo(AclEntryType.ALLOW);
             assertThat(entry.permissions()).contains(AclEntryPermission.READ_DATA, AclEntryPermission.DELETE);
