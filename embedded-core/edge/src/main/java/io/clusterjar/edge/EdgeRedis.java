@@ -70,9 +70,13 @@ public final class EdgeRedis implements AutoCloseable {
      *
      * <p>To move from {@code EmbeddedRedis}, pass the path of its {@code directory(..)} or {@code ChronicleStorage}.
      * Replace {@code expecting(..)} with {@code chronicle(..)}, and a {@code REPLICAOF} command with
-     * {@code replicaOf(..)}. If the directory has only a {@code dump.rdb}, the first start copies it into a new AOF.
+     * {@code replicaOf(..)}. If its node has only a {@code dump.rdb}, the first start copies it into a new AOF.
      *
-     * @param directory holds the data. It is created if needed, and only one process can use it at a time.
+     * <p>A new machine does not start in a directory that has the RDB file or the AOF of a Redis server. The error names
+     * the step that loads the data.
+     *
+     * @param directory holds the data. It is created if needed, and only one process can use it at a time. Only the
+     *     owner can read what the machine creates.
      */
     public static EdgeRedisBuilder builder(Path directory) {
         return new EdgeRedisBuilder(Objects.requireNonNull(directory, "directory"));
@@ -215,6 +219,9 @@ public final class EdgeRedis implements AutoCloseable {
      * continues from its newest reachable copy, or empty if it has none. <b>This can lose confirmed writes.</b> Call it
      * only if {@link #health()} names it, and if the disks of those machines are lost. Start their replacements with empty
      * directories, and call {@link #addMachine} for each. Replies are confirmed again once a shard has most of its copies.
+     *
+     * <p>It also gives up the files that nodes have set aside as damaged. Until then, a shard without an intact copy
+     * stays down. Those files are not deleted.
      *
      * <p>The remaining nodes take new IDs and close their connections. If the other machines were only cut off and return,
      * neither side changes the data of the other, and health reports {@code SITE_SPLIT} on both. Repeat a call that was

@@ -104,19 +104,16 @@ class AccessAndFilesTest {
     }
 
     @Test
-    void shouldReadTheAclFileAgainWhenAclSaveWroteACopy() throws IOException {
+    void shouldGiveItsOwnUserAnotherPasswordAtEachStart() throws IOException {
         EdgeRedisBuilder builder = edge().aclFile(file("users.acl", "user default off", "user old on >1 +ping"));
         String firstPassword;
         try (EdgeRedis edge = builder.start()) {
             firstPassword = edge.machine().handle().password();
-            edge.client().execute("ACL", "SAVE");
         }
         try (EdgeRedis edge = builder.start()) {
             assertThat(edge.machine().handle().password()).isNotEqualTo(firstPassword);
             assertThat(edge.client().incr("k")).isEqualTo(1);
         }
-        assertThat(directory.resolve("data/node-1/users.acl.saved")).content().contains("user old");
-        assertThat(CapturedLog.lines()).anyMatch(line -> line.matches("WARNING .*users.acl.saved.*"));
     }
 
     @Test

@@ -177,6 +177,12 @@ public final class NodeSettings {
             return parameters.sets(key) || fromFiles.contains(key);
         }
 
+        /** Returns the first argument of a parameter in the files, even if it is not applied, or else its default. */
+        public String valueInFiles(ConfigKey key) {
+            Directive directive = nodeFiles == null ? null : nodeFiles.last(key);
+            return directive == null ? key.defaultValue() : directive.argument(0);
+        }
+
         /** Returns the enabled users who need no password. It is known only in production. */
         public List<String> openUsers() {
             return openUsers;

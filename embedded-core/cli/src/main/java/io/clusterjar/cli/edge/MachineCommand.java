@@ -61,7 +61,7 @@ final class MachineCommand implements Callable<Integer> {
                         "",
                         "Serve every slot without the machines that do not answer.",
                         "This can lose confirmed writes. Run it only if health names it, and the disks of those"
-                                + " machines are lost.");
+                                + " machines are lost, or every copy of a shard is damaged.");
         BackupCommand.addTo(edge, context);
         RestoreCommand.addTo(edge, context);
     }

@@ -10,6 +10,7 @@ import io.clusterjar.testing.Poll;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -75,9 +76,18 @@ class DamagedSiteTest {
 
             awaitHealth(site);
             assertThat(first.client().get("order")).isNull();
-            assertThat(directory.resolve("machine-0/node-1/damaged-1.appendonlydir"))
-                    .isNotEmptyDirectory();
         }
+        List<String> rescued = new ArrayList<>();
+        for (int i = 0; i < LoopbackSite.MACHINES; i++) {
+            Path rescue = parent.resolve("rescue-" + i);
+            Files.move(
+                    directory.resolve("machine-" + i + "/node-1/damaged-1.appendonlydir"),
+                    Files.createDirectories(rescue.resolve("node-1")).resolve("appendonlydir"));
+            try (EdgeRedis single = EdgeRedis.builder(rescue).start()) {
+                rescued.add(single.client().get("order"));
+            }
+        }
+        assertThat(rescued).containsOnlyOnce("paid");
     }
 
     private static void awaitHealth(LoopbackSite site) throws Exception {

@@ -71,7 +71,10 @@ final class ConfigCommands {
 
     static CallOutcome rewrite(AccessControl access, EngineCall call, ServerHost host) {
         String path = call.config().filePath();
-        if (path == null) {
+        if (call.config().protectsData()) {
+            throw new CommandError("ERR An edge machine refuses CONFIG REWRITE, because it never writes its"
+                    + " configuration. Change its options or its configuration file, and restart the machine");
+        } else if (path == null) {
             throw new CommandError("ERR The server is running without a config file");
         }
         return rewrite(access, call, host, path, false);

@@ -163,8 +163,17 @@ public final class ConfiguredUsers {
         return env.config().text(ConfigKey.ACLFILE);
     }
 
+    /** A node of a machine has only a copy of the user's ACL file, which the next start replaces. */
+    private void refuseOnEdgeMachine(String subcommand) {
+        if (env.config().protectsData()) {
+            throw new CommandError("ERR An edge machine refuses ACL " + subcommand + ", because it reads its users"
+                    + " only at its start. Change its ACL file or its password option, and restart the machine");
+        }
+    }
+
     /** Implements {@code ACL LOAD}. Any error leaves the current users unchanged. */
     void reload() {
+        refuseOnEdgeMachine("LOAD");
         String file = file();
         if (file.isEmpty()) {
             throw new CommandError(NO_FILE);
@@ -251,6 +260,7 @@ public final class ConfiguredUsers {
 
     /** Implements {@code ACL SAVE}. */
     void save() {
+        refuseOnEdgeMachine("SAVE");
         if (file().isEmpty()) {
             throw new CommandError(NO_FILE);
         }

@@ -72,7 +72,7 @@ public final class AdminTable {
 
     /** These can stop a node, a link or the writes. Health reports that when it happens. */
     static final String REPORTED_COMMANDS = """
-            acl|deluser acl|load acl|setuser client|pause shutdown module|load module|loadex module|unload
+            acl|deluser acl|setuser client|pause shutdown module|load module|loadex module|unload
             """;
 
     /** These can do the same, or evict keys, which health also reports. */
@@ -89,7 +89,8 @@ public final class AdminTable {
 
     /** These keep the guarantee. A deletion is an ordinary write, and cluster mode itself refuses {@code REPLICAOF}. */
     static final String HARMLESS_COMMANDS = """
-            acl|dryrun acl|getuser acl|list acl|log acl|save acl|users bgrewriteaof bgsave client|kill client|list
+            acl|dryrun acl|getuser acl|list acl|load acl|log acl|save acl|users
+            bgrewriteaof bgsave client|kill client|list
             client|no-evict client|unblock client|unpause cluster|bumpepoch cluster|cancelslotmigrations
             cluster|count-failure-reports cluster|failover cluster|flushslot cluster|getslotmigrations
             cluster|replicas cluster|saveconfig cluster|set-config-epoch cluster|slaves commandlog|get commandlog|len

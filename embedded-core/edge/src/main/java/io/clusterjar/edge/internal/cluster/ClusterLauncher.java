@@ -16,7 +16,9 @@ import io.clusterjar.engine.port.net.Address;
 import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.settings.NodeSettings;
 import java.lang.System.Logger.Level;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Starts the nodes of a machine, each as a cluster of its own without slots. */
 public final class ClusterLauncher {
@@ -34,14 +36,17 @@ public final class ClusterLauncher {
         DataDirectory.check(settings, true);
         EmbeddedClusterBuilder builder = MachineLauncher.configure(
                 EmbeddedCluster.builder().unformed(cluster.nodeCount()).openBus(), settings);
+        AtomicReference<NodeSettings.Resolved> completed = new AtomicReference<>();
         Handles.settings(builder).addCompletion(resolved -> {
             configure(resolved, cluster);
             requireOwnPort(settings, resolved, cluster);
             BusProtection.require(resolved.config(), cluster);
             announceBoundAddress(resolved);
+            completed.set(resolved);
         });
         var unused = builder.spec(); // refuses the options before the directory changes
         new SiteDirectory(settings).prepareFor(cluster.replicas());
+        DataDirectory.prepareSite(settings, Objects.requireNonNull(completed.get()));
         Machine machine = CertificateRenewal.addTo(Machine.owning(settings, builder.start()));
         if (cluster.replicas() == 1 && settings.confirmsAsMaster()) {
             LazyLogger.of("io.clusterjar.edge")

@@ -9,7 +9,9 @@ import io.clusterjar.engine.node.DamageCheck;
 import io.clusterjar.engine.port.disk.ByteSource;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.util.LazyLogger;
+import io.clusterjar.internal.settings.NodeSettings;
 import io.clusterjar.runtime.OffHeapDiskFactory;
+import io.clusterjar.runtime.os.FileAccess;
 import io.clusterjar.runtime.os.FileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +27,7 @@ public final class DataDirectory {
     /** The file that describes the topology. */
     public static final String RECORD = "deployment.conf";
 
-    private static final String NODE = "node-1";
+    static final String NODE = "node-1";
     /** The file from which Chronicle storage starts, with or without an AOF. */
     private static final String CHECKPOINT = "checkpoint";
 
@@ -95,12 +97,14 @@ public final class DataDirectory {
     }
 
     /** Prepares the directory of a standalone node. */
-    static void prepare(MachineSettings settings, ServerConfig config) {
+    static void prepare(MachineSettings settings, NodeSettings.Resolved resolved) {
+        RedisFiles.requireNone(settings, resolved);
+        ServerConfig config = resolved.config();
         Path directory = settings.directory().resolve(NODE);
         if (!Files.isDirectory(directory)) {
             return;
         }
-        try (Disk disk = new FileDisk(directory)) {
+        try (Disk disk = new FileDisk(directory, FileAccess.OWNER_ONLY, null)) {
             List<String> files = disk.list(config.aofPrefix());
             if (!hasAof(files, config)) {
                 adoptSnapshot(disk, files, settings, config);
@@ -109,17 +113,36 @@ public final class DataDirectory {
                     && config.text(ConfigKey.REPLICAOF).isEmpty()) {
                 warn(settings, "was a replica, but starts as a master, because no server to replicate is set");
             }
-            String acl = config.text(ConfigKey.ACLFILE);
-            if (files.contains(acl)) { // the node would prefer this copy to the user's file
-                disk.rename(acl, acl + ".saved");
-                warn(
-                        settings,
-                        "the users that ACL SAVE wrote are not loaded. To keep them, copy" + " them from "
-                                + directory.resolve(acl + ".saved") + " to the ACL file");
-            }
         } catch (UncheckedIOException e) {
             throw new StartFailedException(settings.name() + " cannot start: " + e.getMessage(), e);
         }
+        setSavedUsersAside(settings, config, directory);
+    }
+
+    /** Prepares the directory of a machine of a site. */
+    public static void prepareSite(MachineSettings settings, NodeSettings.Resolved resolved) {
+        RedisFiles.requireNone(settings, resolved);
+        ServerConfig config = resolved.config();
+        for (int node = 1; node <= config.siteCopies(); node++) {
+            setSavedUsersAside(settings, config, settings.directory().resolve("node-" + node));
+        }
+    }
+
+    /** Renames the copy that an earlier release or a test deployment has saved, which a node would prefer. */
+    private static void setSavedUsersAside(MachineSettings settings, ServerConfig config, Path node) {
+        String acl = config.decodedText(ConfigKey.ACLFILE);
+        if (!Files.isRegularFile(node.resolve(acl))) {
+            return;
+        }
+        try (Disk disk = new FileDisk(node)) {
+            disk.rename(acl, acl + ".saved");
+        } catch (UncheckedIOException e) {
+            throw new StartFailedException(settings.name() + " cannot start: " + e.getMessage(), e);
+        }
+        warn(
+                settings,
+                "the users that ACL SAVE wrote are not loaded. To keep them, copy them from "
+                        + node.resolve(acl + ".saved") + " to the ACL file");
     }
 
     private static void warn(MachineSettings settings, String text) {

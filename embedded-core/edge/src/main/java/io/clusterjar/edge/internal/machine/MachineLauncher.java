@@ -12,6 +12,8 @@ import io.clusterjar.internal.settings.NodeSettings;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +47,11 @@ public final class MachineLauncher {
         EmbeddedRedisBuilder builder = configure(EmbeddedRedis.builder(), settings, production);
         Handles.settings(builder).addCompletion(resolved -> ClientPort.configure(resolved, defaultPassword));
         Handles.settings(builder).addCompletion(resolved -> completion.accept(resolved.config()));
+        AtomicReference<NodeSettings.Resolved> completed = new AtomicReference<>();
+        Handles.settings(builder).addCompletion(completed::set);
         DeploymentSpec spec = builder.spec();
         beforeStart.accept(production.config());
-        DataDirectory.prepare(settings, production.config());
+        DataDirectory.prepare(settings, Objects.requireNonNull(completed.get()));
         return CertificateRenewal.addTo(Machine.owning(settings, spec.start()));
     }
 
