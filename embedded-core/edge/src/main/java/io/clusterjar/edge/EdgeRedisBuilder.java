@@ -98,7 +98,8 @@ public final class EdgeRedisBuilder {
      * beyond loopback, {@link #start()} requires a password for every enabled user, or client
      * certificates ({@code tls-auth-clients yes}).
      *
-     * <p>An address that the machine does not have yet is retried every second.
+     * <p>An address that the machine does not have yet is retried every second. The machine follows a name to its
+     * new address. It is not ready while it has lost its last address beyond loopback.
      */
     public EdgeRedisBuilder bind(String... addresses) {
         String joined = String.join(" ", List.of(Objects.requireNonNull(addresses, "addresses")));

@@ -58,7 +58,7 @@ class ReasonCodesPageTest {
             case SETTLING ->
                 row(
                         "A machine starts, loads or closes, or the site forms or repairs itself",
-                        "The machine starts, loads or closes",
+                        "The machine starts, loads or closes, or redirects clients to loopback",
                         "Wait. If it lasts for minutes, check the disks, and that all machines reach each other on "
                                 + "all ports.");
             case NODE_STOPPED ->
@@ -122,11 +122,11 @@ class ReasonCodesPageTest {
                                 + "the text names.");
             case ADDRESS_UNAVAILABLE ->
                 row(
-                        "The `--bind` address or its port is unavailable, or a host name does not resolve to all its "
-                                + "machines",
-                        "The `--bind` address is unavailable",
-                        "Correct the address, repair DHCP or DNS, or free the port. On Kubernetes, check that all "
-                                + "pods are scheduled.");
+                        "The `--bind` address or its port is unavailable, a host name does not resolve to all its "
+                                + "machines, or a machine has not found its new address",
+                        "A `--bind` address is not bound yet, the last one is lost, or the new address is unknown",
+                        "Correct the address and restart, repair DHCP or DNS, or free the port. On Kubernetes, check "
+                                + "that all pods are scheduled.");
             case REPLICA_BEHIND ->
                 row(
                         "A replica has no link to its master, synchronises, or is over 4 s behind in a site",
@@ -181,7 +181,7 @@ class ReasonCodesPageTest {
                                 + "a replica or a machine without `--outbox` has queued events, "
                                 + "or a [parameter](../guides/edge/edge-operations.md#administrative-commands) "
                                 + "is unsafe",
-                        "Never",
+                        "The machine redirects clients to loopback",
                         "Correct the option that the text names. During a rolling change of it, continue with the "
                                 + "next machine.");
             case WRONG_DIRECTORY ->

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,15 +94,19 @@ class SiteAddressesTest {
             startAll();
             awaitCleanSite();
 
+            machines.forEach(machine -> machine.removeFromLog("MISCONFIGURED")); // a new site has no grace period
             machines.get(0).moveTo(11);
-            Poll.until("the machines list the new address", () -> machines.stream()
-                    .allMatch(machine -> listsOnlyCurrentAddresses(machine, PORT)));
+            // Health can still be clean from before the change, so it does not show that every node has followed.
+            Poll.until("all nodes list the new address", () -> machines.stream()
+                    .allMatch(machine -> IntStream.rangeClosed(PORT, PORT + 2)
+                            .allMatch(port -> listsOnlyCurrentAddresses(machine, port))));
             awaitCleanSite();
 
             machines.get(2).kill();
             machines.get(2).moveTo(13);
             machines.get(2).start();
             awaitCleanSite();
+            assertThat(site.log).noneMatch(line -> line.contains("MISCONFIGURED"));
 
             failOver(machines.get(1));
         });
@@ -221,6 +226,7 @@ class SiteAddressesTest {
                         "CONFIG SET cluster-announce-hostname localhost cluster-preferred-endpoint-type hostname");
             }
             Poll.until("health reports the redirects", () -> machine.health.contains("redirects clients to localhost"));
+            assertThat(machine.health).startsWith("not ready");
 
             machine.terminate();
             machine.peers += machine.expand(",SECOND:" + PORT);
