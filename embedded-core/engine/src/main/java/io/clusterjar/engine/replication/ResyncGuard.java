@@ -1,13 +1,13 @@
 package io.clusterjar.engine.replication;
 
-import io.clusterjar.engine.persistence.rdb.UnreadEntry;
+import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Preserves what a full resync would remove from an edge machine without peers. The methods are in calling order. */
 public interface ResyncGuard {
-    /** Returns the observer for the keys of a received RDB, which is read once before it is loaded. */
-    Consumer<UnreadEntry> startComparison();
+    /** Returns the observer for the keys of a received RDB, which is read before it is loaded. */
+    SnapshotLoader.KeyObserver startComparison();
 
     /**
      * Saves the data if the compared RDB would remove what may exist nowhere else.

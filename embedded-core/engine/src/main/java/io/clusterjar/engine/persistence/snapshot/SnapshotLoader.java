@@ -21,7 +21,6 @@ import io.clusterjar.engine.store.EncodingLimits;
 import io.clusterjar.engine.store.FunctionLibraries;
 import io.clusterjar.engine.store.Keyspace;
 import java.io.UncheckedIOException;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,14 +60,24 @@ public final class SnapshotLoader {
         void onLoaded(RdbLoader loader, @Nullable String failure);
     }
 
+    /** Observes the keys of an RDB without consuming their values. */
+    @FunctionalInterface
+    public interface KeyObserver {
+        void accept(UnreadEntry entry);
+
+        default boolean needsMore() {
+            return true;
+        }
+    }
+
     /**
      * The input of {@link #verify}.
      *
      * @param file opens the RDB at its start, any number of times
-     * @param decodesValues false to check only the structure of all values, which is faster
-     * @param onKey observes each key, and must not consume its value
+     * @param decodesValues false to skip the values, and to read only as far as {@code onKey} needs
+     * @param onKey observes each key
      */
-    public record Verification(Supplier<ByteSource> file, boolean decodesValues, Consumer<UnreadEntry> onKey) {}
+    public record Verification(Supplier<ByteSource> file, boolean decodesValues, KeyObserver onKey) {}
 
     private final NodeEnvironment env;
     private final Dataset dataset;
@@ -92,6 +101,8 @@ public final class SnapshotLoader {
     private @Nullable LoadDelay delay;
 
     private long startMs;
+    /** True if a {@link Verification} does not need the rest of the RDB. */
+    private boolean hasReadEnough;
     /** True if the old data was flushed and no new data has replaced it. */
     private boolean dataLost;
     /** True while a test keeps every load unfinished. */
@@ -217,6 +228,7 @@ public final class SnapshotLoader {
             RdbCompatibility rules,
             Callback onLoaded) {
         mode = newMode;
+        hasReadEnough = false;
         if (newMode == Mode.FLUSH_FIRST) {
             clear();
             dataset.history().onFlushed();
@@ -250,7 +262,7 @@ public final class SnapshotLoader {
         }
     }
 
-    private static Predicate<UnreadEntry> verifier(Verification verification, ByteSource lookahead, RdbLoader target) {
+    private Predicate<UnreadEntry> verifier(Verification verification, ByteSource lookahead, RdbLoader target) {
         Predicate<UnreadEntry> skipsLarge = LargeValue.diverter(
                 verification.file(), lookahead, (entry, value) -> target.checkDatabase(entry.database()));
         return entry -> {
@@ -258,6 +270,7 @@ public final class SnapshotLoader {
             if (verification.decodesValues()) {
                 return skipsLarge.test(entry);
             }
+            hasReadEnough = !verification.onKey().needsMore();
             entry.skip();
             return true;
         };
@@ -276,7 +289,7 @@ public final class SnapshotLoader {
         }
         String failure;
         try {
-            if (!current.read(bytes)) {
+            if (!current.read(bytes) && !hasReadEnough) {
                 nextStep = env.timers().after(0, () -> load(STEP_BYTES));
                 return;
             }

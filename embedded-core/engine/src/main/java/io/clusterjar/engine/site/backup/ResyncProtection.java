@@ -3,7 +3,7 @@ package io.clusterjar.engine.site.backup;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.Pauses;
-import io.clusterjar.engine.persistence.rdb.UnreadEntry;
+import io.clusterjar.engine.persistence.snapshot.SnapshotLoader;
 import io.clusterjar.engine.persistence.snapshot.SnapshotWriter;
 import io.clusterjar.engine.port.disk.Disk;
 import io.clusterjar.engine.replication.ResyncGuard;
@@ -49,7 +49,7 @@ public final class ResyncProtection implements ResyncGuard {
     }
 
     @Override
-    public Consumer<UnreadEntry> startComparison() {
+    public SnapshotLoader.KeyObserver startComparison() {
         comparison = new KeyComparison(
                 engine.dataset().databases(), engine.env().clock().nowMs());
         return comparison;
