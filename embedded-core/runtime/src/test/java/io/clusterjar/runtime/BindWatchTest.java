@@ -46,7 +46,9 @@ class BindWatchTest {
 
     private void awaitProblems(String text) {
         assertThat(runtime.await(
-                        () -> runtime.binds().outages().toString().contains(text), Duration.ofSeconds(60), Duration.ZERO))
+                        () -> runtime.binds().outages().toString().contains(text),
+                        Duration.ofSeconds(60),
+                        Duration.ZERO))
                 .as("%s contains %s", runtime.binds().outages(), text)
                 .isTrue();
     }
