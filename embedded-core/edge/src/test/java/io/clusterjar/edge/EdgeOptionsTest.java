@@ -103,6 +103,9 @@ class EdgeOptionsTest {
                 "X=central:6379 X-password=p X-tls-ca=~a", central.password("p").tls(file("a")),
                 "X=central:6379 X-tls-ca=~a X-tls-check-host=true",
                         central.tls(file("a")).checkingHostName(),
+                "X=central:6379 X-tls-ca=~a X-tls-check-host=false",
+                        central.tls(file("a")).checkingHostName(false),
+                "X=central:6379 X-tls-check-host=false", central.checkingHostName(false),
                 "X=central:6379 X-user=u X-password-file=~b", central.user("u", "in-b"),
                 "X=central:6379 X-tls-cert=~a X-tls-key=~b X-tls-ca=~c", central.tls(file("a"), file("b"), file("c")));
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.clusterjar.testing.ScriptedUpstream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -104,6 +105,25 @@ class RefusedResyncTest {
         edge = builder(chronicle).start();
         assertThat(edge.client().get("price")).isEqualTo("5");
         assertThat(edge.client().execute("DBSIZE")).isEqualTo(1L);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldSpareTheCentralServerWhenItsSnapshotsNeedAnotherVersion() throws IOException {
+        synchronise(false);
+        edge.client().execute("CONFIG", "SET", "repl-timeout", "3600");
+
+        for (int attempt = 1; attempt <= 7; attempt++) { // the last delay is 128 s
+            central.send(rdb(13, NEW_PRICE));
+            await("the snapshot is refused", this::isDisconnected);
+            Machines.runtimeOf(edge).time().advance(Duration.ofSeconds(70));
+        }
+
+        assertThat(isDisconnected()).isTrue();
+    }
+
+    private boolean isDisconnected() {
+        return String.valueOf(edge.client().execute("ROLE")).contains(" connect,");
     }
 
     @Test

@@ -426,6 +426,8 @@ final class ReplicaRole implements MasterLink.Owner {
         replication.loader().verify(verification, SnapshotLoading.rules(replication, link), (read, failure) -> {
             if (failure == null && resync != null) {
                 resync.save(onChecked);
+            } else if (failure != null && resync != null && read.isUnsupported()) {
+                onSnapshotRefused(failure + KEEPS_DATA, backoff.onUnsupported(env.monotonicMs()), whenVerified);
             } else {
                 onChecked.accept(failure);
             }

@@ -21,6 +21,13 @@ final class ResyncBackoff {
         return delayMs;
     }
 
+    /** Like {@link #onRefused}, but with a higher limit, for a snapshot that needs another version or a module. */
+    long onUnsupported(long monotonicMs) {
+        delayMs = Math.min(MAX_RELOAD_DELAY_MS, Math.max(FIRST_DELAY_MS, delayMs * 2));
+        refusedAtMs = monotonicMs;
+        return delayMs;
+    }
+
     /** Like {@link #onRefused}, but longer, for an attempt that has interrupted the clients of the replica. */
     long onReloaded(long monotonicMs) {
         delayMs = Math.min(MAX_RELOAD_DELAY_MS, Math.max(MAX_DELAY_MS, delayMs * 2));
