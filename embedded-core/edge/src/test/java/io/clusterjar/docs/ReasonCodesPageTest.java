@@ -206,10 +206,11 @@ class ReasonCodesPageTest {
                                 + "it](../guides/edge/edge-deployment.md#replace-a-dead-machine).");
             case QUORUM_LOST ->
                 row(
-                        "Too few copies of a shard answer to continue without losing confirmed writes",
+                        "Too few copies of a shard answer to continue without losing confirmed writes, or [every copy "
+                                + "is damaged](../guides/edge/edge-operations.md#if-every-copy-is-damaged)",
                         "Slots are unserved",
                         "Check the health of the missing machines, which may only be cut off. Start them, or repair "
-                                + "the network. Only if their disks are lost, run "
+                                + "the network. Only if their disks are lost or all copies are damaged, run "
                                 + "[`accept-data-loss`](../guides/edge/edge-cluster.md#what-can-be-lost).");
             case SITE_SPLIT ->
                 row(

@@ -52,7 +52,7 @@ class HiddenPasswordsTest {
                                     edge.health())
                             .toString())
                     .doesNotContain(SECRET);
-            assertThatThrownBy(() -> client.execute("CONFIG", "REWRITE")).hasMessageContaining("without a config file");
+            assertThatThrownBy(() -> client.execute("CONFIG", "REWRITE")).hasMessageContaining("never writes");
         }
         assertThat(CapturedLog.lines()).noneMatch(line -> line.contains(SECRET));
         try (Stream<Path> files = Files.walk(data)) {

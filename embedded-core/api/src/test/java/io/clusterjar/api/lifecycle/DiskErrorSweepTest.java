@@ -65,7 +65,7 @@ class DiskErrorSweepTest {
             fsyncsAlways = fsync.equals("always");
             redis = EmbeddedRedis.builder()
                     .replicas(isResync() ? 1 : 0)
-                    .storage(TestHooks.storage((name, memory) ->
+                    .storage(TestHooks.storage((name, memory, access) ->
                             disks.computeIfAbsent(name, unused -> new FailingDisk(new MemoryDisk("/" + name, memory)))))
                     .config("appendonly", "yes")
                     .config("appendfsync", fsync)

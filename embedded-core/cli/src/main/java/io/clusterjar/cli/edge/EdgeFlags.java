@@ -48,10 +48,12 @@ final class EdgeFlags {
     /** Reads the parsed flags. A secret that has neither its flag nor its file comes from its environment variable. */
     static EdgeDescription read(CommandSpec command, List<EdgeOption> table, Context context) {
         EdgeDescription description = new EdgeDescription(table, EdgeOption::flag);
+        List<String> arguments = command.commandLine().getParseResult().expandedArgs();
         for (EdgeOption option : table) {
-            OptionSpec flag = command.findOption(option.flag());
-            // The parser converts an empty boolean to false.
-            Object value = option.kind() == Kind.FLAG && flag.originalStringValues().contains("") ? "" : flag.getValue();
+            // The parser would convert an empty boolean.
+            Object value = arguments.contains(option.flag() + "=")
+                    ? ""
+                    : command.findOption(option.flag()).getValue();
             if (value != null) {
                 description.set(
                         option,
