@@ -50,6 +50,7 @@ public final class MachineGuard implements ReplicationGuard {
         resync = new ResyncProtection(engine, snapshots, disk, formerEvents);
         skippedWrite = new SkippedWrite(engine.env(), disk);
         dataset.attachSkippedWrite(skippedWrite);
+        UpstreamLogin.protect(engine);
         if (engine.env().config().confirmsReplies()) {
             AdminGuard.guardParameters(engine, "A machine that confirms its replies", List.of(AdminTable.AOF));
         }
