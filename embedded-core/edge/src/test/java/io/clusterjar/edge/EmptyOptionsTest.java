@@ -1,5 +1,6 @@
 package io.clusterjar.edge;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.clusterjar.edge.internal.options.EdgeDescription;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,23 +22,46 @@ class EmptyOptionsTest {
         assertThatIllegalArgumentException().isThrownBy(call).withMessageContaining(message);
     }
 
-    @Test
-    void shouldRefuseEveryOptionWhenItsValueIsEmptyOrBlank() {
-        for (EdgeOption option : EdgeOptions.ALL) {
-            for (List<String> texts : List.of(List.<String>of(), List.of(""), List.of(" \t"))) {
-                assertRefused(() -> description.set(option, option.flag(), texts), option.flag() + " is empty");
-            }
+    private static EdgeOption option(String name) {
+        return EdgeOptions.ALL.stream()
+                .filter(option -> option.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "directory",
+                "peers",
+                "replica-of",
+                "outbox",
+                "backup-directory",
+                "confirm-replies",
+                "config-file",
+                "password",
+                "acl-file",
+                "outbox-tls-check-host"
+            })
+    void shouldRefuseAnEmptyOrBlankValueWhenTheOptionProtectsData(String name) {
+        for (List<String> texts : List.of(List.<String>of(), List.of(""), List.of(" \t"))) {
+            assertRefused(() -> description.set(option(name), "--" + name, texts), "--" + name + " is empty");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"name", "port", "http", "modules", "config", "restore-from", "replica-of-user"})
+    void shouldLeaveAnotherOptionUnsetWhenItsValueIsEmpty(String name) {
+        description.set(option(name), "--" + name, List.of(" "));
+
+        assertThat(description.has(name)).isFalse();
     }
 
     /** With one address less, the machines would found a smaller site. */
     @ParameterizedTest
     @ValueSource(strings = {"a:1,,c:1", "a:1,b:1,", " ,b:1", "a:1;;c:1"})
     void shouldRefuseThePeersWhenOneIsEmpty(String texts) {
-        EdgeOption peers = EdgeOptions.ALL.stream()
-                .filter(option -> option.name().equals("peers"))
-                .findFirst()
-                .orElseThrow();
+        EdgeOption peers = option("peers");
 
         assertRefused(
                 () -> description.set(peers, "--peers", List.of(texts.split(";", -1))), "--peers has an empty entry");

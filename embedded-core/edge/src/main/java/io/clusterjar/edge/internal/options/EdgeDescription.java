@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 public final class EdgeDescription {
     private static final Pattern ADDRESS = Pattern.compile("(\\[[^\\]]+]|[^:/@\\s]+):([0-9]{1,9})");
 
+    /** The names of the options that must not be empty. */
+    private static final Pattern PROTECTIVE = Pattern.compile(
+            "directory|peers|replica-of|outbox|backup-directory|confirm-replies|config-file|.*(password|acl|tls).*");
+
     private final List<EdgeOption> table;
     private final Function<EdgeOption, String> spelling;
     private final Map<String, Value> values = new LinkedHashMap<>();
@@ -48,24 +52,29 @@ public final class EdgeDescription {
     }
 
     /**
-     * Sets an option. An empty or blank value, or such an entry of a list, is an error, because it usually comes from a
-     * variable that was meant to be set.
+     * Sets an option. Blank texts leave it unset. For an option that protects data, they are an error, because they
+     * usually come from a variable that was meant to be set.
      *
      * @param label the property, flag or variable as the user typed it
      * @param texts one text, unless the option is repeatable
      */
     public void set(EdgeOption option, String label, List<String> texts) {
-        if (texts.stream().allMatch(String::isBlank)) {
-            throw new IllegalArgumentException(label + " is empty. Give it a value, or leave it out");
-        } else if (texts.stream()
-                .flatMap(text -> option.kind() == Kind.WORDS ? Arrays.stream(text.split(",", -1)) : Stream.of(text))
-                .anyMatch(String::isBlank)) {
-            throw new IllegalArgumentException(label + " has an empty entry. Give it a value, or remove it");
+        List<String> given = texts.stream()
+                .filter(text -> !text.isBlank())
+                .map(text -> option.kind() == Kind.SECRET ? text : text.strip())
+                .toList();
+        if (PROTECTIVE.matcher(option.name()).matches()) {
+            if (given.isEmpty()) {
+                throw new IllegalArgumentException(label + " is empty. Give it a value, or leave it out");
+            } else if (texts.stream()
+                    .flatMap(text -> option.kind() == Kind.WORDS ? Arrays.stream(text.split(",", -1)) : Stream.of(text))
+                    .anyMatch(String::isBlank)) {
+                throw new IllegalArgumentException(label + " has an empty entry. Give it a value, or remove it");
+            }
         }
-        List<String> given = option.kind() == Kind.SECRET
-                ? texts
-                : texts.stream().map(String::strip).toList();
-        values.put(option.name(), new Value(option, label, given));
+        if (!given.isEmpty()) {
+            values.put(option.name(), new Value(option, label, given));
+        }
     }
 
     /** Returns true if the option of this name is set. */
