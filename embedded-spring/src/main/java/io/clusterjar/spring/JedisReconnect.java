@@ -1,7 +1,9 @@
 package io.clusterjar.spring;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -9,6 +11,7 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import redis.clients.jedis.Jedis;
 
 /**
  * Closes the idle connections of Jedis after a change of address. Otherwise each of them makes a command time out. A
@@ -44,8 +47,28 @@ final class JedisReconnect implements BeanPostProcessor, PriorityOrdered {
                 DirectFieldAccessor wrapper = new DirectFieldAccessor(pool);
                 Object own =
                         wrapper.isReadableProperty("internalPool") ? wrapper.getPropertyValue("internalPool") : pool;
-                call(Objects.requireNonNull(own), "clear");
+                clear((GenericObjectPool<?>) Objects.requireNonNull(own));
             }
+        }
+    }
+
+    /** Before version 5, Jedis sends {@code QUIT} on each open connection that it destroys, and waits for the reply. */
+    private static <T> void clear(GenericObjectPool<T> pool) {
+        if (!ClassUtils.hasMethod(Jedis.class, "quit")) {
+            pool.clear();
+            return;
+        }
+        try {
+            for (int left = pool.getNumIdle(); left > 0 && pool.getNumIdle() > 0; left--) {
+                T connection = pool.borrowObject(Duration.ZERO);
+                try {
+                    call(connection, "disconnect");
+                } finally {
+                    pool.invalidateObject(connection);
+                }
+            }
+        } catch (Exception e) {
+            throw new IllegalStateException("Cannot close an idle connection of Jedis", e);
         }
     }
 
