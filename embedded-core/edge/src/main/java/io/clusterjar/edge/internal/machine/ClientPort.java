@@ -47,7 +47,7 @@ public final class ClientPort {
     public static int open(Machine machine) {
         Server node = machine.nodes().get(0);
         if (!node.managedNode().addresses().hasAddress()
-                && machine.deployment().query(() -> assign(machine.deployment().launcher(), node.managedNode()))) {
+                && machine.deployment().query(() -> assign(machine, node.managedNode()))) {
             LazyLogger.of("io.clusterjar.edge")
                     .log(Level.INFO, machine.name() + " " + node.name() + ": listens on " + node.address());
         }
@@ -55,10 +55,11 @@ public final class ClientPort {
     }
 
     /** Returns false if another thread was first. Runs at a safepoint. */
-    private static boolean assign(Launcher launcher, ManagedNode node) {
+    private static boolean assign(Machine machine, ManagedNode node) {
         if (node.addresses().hasAddress()) {
             return false;
         }
+        Launcher launcher = machine.deployment().launcher();
         ConfigKey key = node.definition().config().number(ConfigKey.PORT) == 0 ? ConfigKey.TLS_PORT : ConfigKey.PORT;
         boolean isUp = node.state() != ManagedNode.State.DOWN;
         String host = node.definition().address().host();
@@ -70,6 +71,7 @@ public final class ClientPort {
             }
         }
         launcher.lifecycle().assignAddress(node, new Address(host, port));
+        machine.monitor().sampleNodes();
         return true;
     }
 }

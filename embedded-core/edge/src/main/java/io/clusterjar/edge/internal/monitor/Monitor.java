@@ -110,6 +110,14 @@ public final class Monitor implements AutoCloseable {
         return started::close;
     }
 
+    /** Makes the status show a change of the nodes at once. Call it at a safepoint. */
+    public void sampleNodes() {
+        NodeWatcher nodes = watcher;
+        if (nodes != null) {
+            nodes.sampleNodes();
+        }
+    }
+
     /** Creates a thread whose death makes the machine not live. Every thread of a machine is created here. */
     public EdgeThread newThread(String name, EdgeThread.Body body) {
         return liveness.newThread(name, body);

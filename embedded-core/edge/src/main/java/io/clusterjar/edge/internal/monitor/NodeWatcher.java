@@ -108,6 +108,13 @@ final class NodeWatcher implements DeploymentListener {
         monitor.deliverDueEvents();
     }
 
+    /** Samples the nodes ahead of the timer. Runs at a safepoint. */
+    void sampleNodes() {
+        if (!closed) {
+            nodes.forEach(WatchedNode::sample);
+        }
+    }
+
     /** Starts the timer again if there was no memory to schedule it. */
     private void restartLostTimer() {
         if (timerLost && !closed) {
