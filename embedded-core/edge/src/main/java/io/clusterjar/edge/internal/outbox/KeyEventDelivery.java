@@ -104,7 +104,7 @@ public final class KeyEventDelivery implements Delivery {
             try {
                 delivered += keys.get(i).isEmpty() ? 0 : deliver(senders.get(i), keys.get(i));
             } catch (RejectedException e) { // one master must not hold up the others
-                failure = queues.get(i).hasEvents() ? e : failure; // after a handover, the next master has them
+                failure = queues.get(i).hasEventsAsMaster() ? e : failure; // after a handover, the next master has them
             }
         }
         if (failure != null) {

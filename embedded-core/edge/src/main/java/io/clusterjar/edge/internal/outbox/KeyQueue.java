@@ -108,6 +108,12 @@ public final class KeyQueue implements AutoCloseable {
         return (backlog == null ? size : backlog.events()) > 0;
     }
 
+    /** Like {@link #hasEvents}, without those of a replica, which health reports separately. */
+    boolean hasEventsAsMaster() {
+        EventBacklog backlog = count();
+        return backlog == null ? size > 0 : !backlog.keys().isEmpty();
+    }
+
     private @Nullable EventBacklog count() {
         Reply reply = ask(SiteRequest.EVENTS);
         return reply == null ? null : EventBacklog.parse(reply.text());
