@@ -18,7 +18,7 @@ record SpringExample(ApplicationContext context) implements Example {
 
     public static void main(String[] args) {
         String[] properties = Stream.of(args)
-                .map(flag -> flag.replaceFirst("--", "clusterjar.edge."))
+                .map(flag -> flag.replaceFirst("^--config=", "--config.").replaceFirst("--", "clusterjar.edge."))
                 .toArray(String[]::new);
         Requests.serve(() -> new SpringExample(new SpringApplicationBuilder(Shop.class)
                 .properties(properties)
