@@ -53,6 +53,19 @@ class DamagedShardTest {
         }
     }
 
+    @Test
+    void shouldStayDownWhenADirectoryHasTheMarkerOfVersion1() {
+        try (SimulatedSite site = formed(0)) {
+            ClusterNode master = site.cluster.masterOf("a");
+            restartAll(site, () -> {
+                erase(files(site, master));
+                files(site, master).replace("awaits-recovery", new byte[0]);
+            });
+
+            assertDown(site);
+        }
+    }
+
     /** The machine that is away may have the intact copies. */
     @Test
     void shouldNotFoundAnotherSiteWhenTheOnlyIntactMachineIsAway() {
