@@ -47,8 +47,7 @@ class GeneratedPasswordTest {
                 ? application(WithRedisson.class)
                 : application(WithSpringData.class).properties("spring.data.redis.client-type=" + client);
         String password;
-        try (ConfigurableApplicationContext context =
-                        application.run();
+        try (ConfigurableApplicationContext context = application.run();
                 Jedis other = connect(context)) {
             context.getBean(StringRedisTemplate.class).opsForValue().set("card", "4111");
             assertThat(context.getBean(EdgeClient.class).get("card")).isEqualTo("4111");
@@ -71,8 +70,8 @@ class GeneratedPasswordTest {
                 .properties("spring.data.redis.url=redis://production.invalid", "clusterjar.edge.bind=127.0.0.1")
                 .run()) {
             context.getBean(StringRedisTemplate.class).opsForValue().set("card", "4111");
-            Sanitizer sanitizer =
-                    new Sanitizer(context.getBeansOfType(SanitizingFunction.class).values());
+            Sanitizer sanitizer = new Sanitizer(
+                    context.getBeansOfType(SanitizingFunction.class).values());
 
             assertThat(Stream.of(PASSWORD, "spring.data.redis.url", "spring.data.redis.host")
                             .map(name -> new SanitizableData(
@@ -108,9 +107,8 @@ class GeneratedPasswordTest {
     }
 
     private SpringApplicationBuilder customized(EdgeRedisCustomizer customizer) {
-        return machine()
-                .initializers(context -> ((GenericApplicationContext) context)
-                        .registerBean(EdgeRedisCustomizer.class, () -> customizer));
+        return machine().initializers(context -> ((GenericApplicationContext) context)
+                .registerBean(EdgeRedisCustomizer.class, () -> customizer));
     }
 
     private SpringApplicationBuilder machine() {

@@ -78,7 +78,9 @@ class LostAddressTest {
             assertThat(redis.opsForValue().increment("sales")).isEqualTo(2);
             if (client.equals("lettuce")) {
                 assertThat(context.getBean(OwnNettyCustomizer.class).channels).hasPositiveValue();
-                assertThat(context.getBean(ClientResources.class).reconnectDelay().createDelay(100))
+                assertThat(context.getBean(ClientResources.class)
+                                .reconnectDelay()
+                                .createDelay(100))
                         .isEqualTo(Duration.ofSeconds(5));
             }
         }
@@ -108,9 +110,8 @@ class LostAddressTest {
                 .toList();
         assertThat(ids).isNotEmpty();
         context.getBean(AddressWatch.class).update(Set.of());
-        await().atMost(PATIENCE)
-                .until(() -> node.clientList().lines().noneMatch(line -> ids.stream()
-                        .anyMatch(line::startsWith)));
+        await().atMost(PATIENCE).until(() -> node.clientList().lines().noneMatch(line -> ids.stream()
+                .anyMatch(line::startsWith)));
     }
 
     private SpringApplicationBuilder application(String client) {

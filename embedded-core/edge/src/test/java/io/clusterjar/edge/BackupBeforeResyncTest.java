@@ -85,7 +85,9 @@ class BackupBeforeResyncTest {
         long before = fullSyncs();
         central.send(rdb(11, records));
         central.replicate(RespWriter.request("PING"));
-        await("the resync has ended", () -> fullSyncs() > before && info("replication").contains("repl_offset:14"));
+        await(
+                "the resync has ended",
+                () -> fullSyncs() > before && info("replication").contains("repl_offset:14"));
     }
 
     private long fullSyncs() {

@@ -96,9 +96,10 @@ class ClientPortTest {
             try (EdgeRedis edge =
                     edge().replicaOf(upstream).outbox(upstream, "sales").start()) {
                 OutboxFixture.deliver(edge, 0, 1);
-                edge.machine().deployment().await().until("the event is replicated", () -> node(edge)
-                                .keyCount()
-                        > 0);
+                edge.machine()
+                        .deployment()
+                        .await()
+                        .until("the event is replicated", () -> node(edge).keyCount() > 0);
                 edge.backup(backup);
                 edge.backupPortable(directory.resolve("portable.rdb"));
                 readMonitoring(edge);

@@ -43,8 +43,12 @@ class IndexesAfterResyncTest {
         central.send(rdb(11, records));
         central.replicate(RespWriter.request(command.split(" ", -1)));
         central.replicate(RespWriter.request("SET", "marker", records));
-        edge.machine().deployment().await().until("the marker has arrived", () -> records.equals(
-                edge.client().get("marker")));
+        edge.machine()
+                .deployment()
+                .await()
+                .until(
+                        "the marker has arrived",
+                        () -> records.equals(edge.client().get("marker")));
     }
 
     private static void awaitKey(EdgeRedis edge, String key) {

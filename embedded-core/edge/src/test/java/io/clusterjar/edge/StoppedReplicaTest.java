@@ -104,7 +104,10 @@ class StoppedReplicaTest {
     }
 
     private static void awaitKey(EdgeRedis edge, String key) {
-        await(edge, key + " has arrived", () -> edge.health().isReady() && edge.client().get(key) != null);
+        await(
+                edge,
+                key + " has arrived",
+                () -> edge.health().isReady() && edge.client().get(key) != null);
     }
 
     private static void replicate(ScriptedUpstream central, String commands) throws IOException {
@@ -211,12 +214,15 @@ class StoppedReplicaTest {
                 EdgeRedis edge = replicaOf(central.port()).start()) {
             central.send(ScriptedUpstream.rdb(11, ScriptedUpstream.string("a", "1")));
             awaitHealthy(edge);
-            await(edge, "the AOF has the snapshot", () -> String.valueOf(node(edge).execute("INFO", "persistence"))
+            await(edge, "the AOF has the snapshot", () -> String.valueOf(
+                            node(edge).execute("INFO", "persistence"))
                     .contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
             node(edge).execute("CONFIG", "SET", "appendonly", "no");
             replicate(central, "MULTI;INCR a;SET c 1 IFEQ 0;EXEC");
 
-            await(edge, "the node has stopped", () -> edge.health().reasonCodes().contains("NODE_STOPPED"));
+            await(edge, "the node has stopped", () -> edge.health()
+                    .reasonCodes()
+                    .contains("NODE_STOPPED"));
             awaitKey(edge, "a");
             assertThat(edge.client().get("a")).isEqualTo("1");
         }

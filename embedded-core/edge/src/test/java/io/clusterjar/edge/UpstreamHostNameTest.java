@@ -98,7 +98,8 @@ class UpstreamHostNameTest {
             }
             builder.replicaOf(Upstream.at("127.0.0.1", central.port()).checkingHostName(false));
             try (EdgeRedis edge = builder.start()) {
-                central.await().until("the replica is ready", () -> edge.health().isReady());
+                central.await()
+                        .until("the replica is ready", () -> edge.health().isReady());
             }
         }
     }
@@ -108,7 +109,8 @@ class UpstreamHostNameTest {
         Upstream member = Upstream.at("127.0.0.1", 6379).tls(files.ca());
 
         assertThat(EdgeHandles.settings(member).checksHostName()).isFalse();
-        assertThat(EdgeHandles.settings(member.checkingHostName()).checksHostName()).isTrue();
+        assertThat(EdgeHandles.settings(member.checkingHostName()).checksHostName())
+                .isTrue();
     }
 
     @Test

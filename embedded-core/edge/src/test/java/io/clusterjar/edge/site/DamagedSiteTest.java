@@ -58,7 +58,7 @@ class DamagedSiteTest {
             site.start();
             awaitHealth(site);
             site.machines.get(0).client().set("order", "paid");
-            site.close();
+            site.machines.forEach(EdgeRedis::close);
             site.machines.clear();
             for (int i = 0; i < LoopbackSite.MACHINES; i++) {
                 Files.write(directory.resolve("machine-" + i + "/node-1/nodes.conf"), new byte[0]);

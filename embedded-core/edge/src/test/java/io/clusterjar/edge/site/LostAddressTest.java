@@ -99,7 +99,8 @@ class LostAddressTest {
         }
 
         private static EdgeHealth awaitLoss(EdgeRedis edge) throws Exception {
-            Poll.until("health names the loss", () -> edge.health().reasonCodes().contains("ADDRESS_UNAVAILABLE"));
+            Poll.until(
+                    "health names the loss", () -> edge.health().reasonCodes().contains("ADDRESS_UNAVAILABLE"));
             return edge.health();
         }
     }

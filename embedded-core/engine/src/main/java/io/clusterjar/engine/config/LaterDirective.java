@@ -1,7 +1,7 @@
 package io.clusterjar.engine.config;
 
-import java.util.List;
 import io.clusterjar.engine.profile.LaterRelease;
+import java.util.List;
 import java.util.Optional;
 
 /** A setting of a parameter that only a {@link LaterRelease} has. At its default, leaving it out changes nothing. */

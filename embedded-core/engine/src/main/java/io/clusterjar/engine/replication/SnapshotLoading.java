@@ -41,8 +41,8 @@ final class SnapshotLoading {
         if (!swaps(replication.config())) {
             return SnapshotLoader.Mode.FLUSH_FIRST;
         }
-        boolean wouldLoseWrites = replication.config().protectsData()
-                && !replication.config().flag(ConfigKey.REPLICA_READ_ONLY);
+        boolean wouldLoseWrites =
+                replication.config().protectsData() && !replication.config().flag(ConfigKey.REPLICA_READ_ONLY);
         return replication.replState().id().equalsIgnoreCase(id)
                         && !wouldLoseWrites
                         && !replication.loader().isHeld()

@@ -1,13 +1,13 @@
 package io.clusterjar.engine.site;
 
-import io.clusterjar.engine.config.ServerConfig;
-import io.clusterjar.engine.config.LaterDirective;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
 import io.clusterjar.engine.command.CallOutcome;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
+import io.clusterjar.engine.config.LaterDirective;
+import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Command;
 import io.clusterjar.engine.core.Connection;
 import io.clusterjar.engine.core.Engine;
@@ -126,8 +126,9 @@ public final class AdminGuard {
         for (int index = 2; index + 1 < args.count(); index += 2) {
             ConfigKey key = call.config().find(args.text(index));
             if (key == ConfigKey.TLS_AUTH_CLIENTS && args.is(index + 1, "no") && protectsBus(call.config())) {
-                throw new CommandError("ERR " + subject + " refuses this CONFIG SET, because the cluster bus would"
-                        + " accept any peer. Use tls-auth-clients optional, which requires certificates on the bus only");
+                throw new CommandError(
+                        "ERR " + subject + " refuses this CONFIG SET, because the cluster bus would"
+                                + " accept any peer. Use tls-auth-clients optional, which requires certificates on the bus only");
             }
             for (AdminTable.Requirement required : requirements) {
                 if (required.key() == key && required.refused() && !args.is(index + 1, required.value())) {

@@ -1,12 +1,12 @@
 package io.clusterjar.engine.site;
 
-import io.clusterjar.engine.port.net.Stream;
-import io.clusterjar.engine.port.net.DirectStream;
 import io.clusterjar.engine.command.CommandError;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
 import io.clusterjar.engine.core.Engine;
 import io.clusterjar.engine.core.EngineCall;
+import io.clusterjar.engine.port.net.DirectStream;
+import io.clusterjar.engine.port.net.Stream;
 import io.clusterjar.engine.protocol.Args;
 import java.util.List;
 import java.util.Objects;

@@ -79,7 +79,12 @@ public final class FileDisk implements Disk {
         this(directory, shareName, null, FilePlatform.SYSTEM, FileAccess.DEFAULT);
     }
 
-    FileDisk(Path directory, String shareName, @Nullable OffHeapConfig offHeap, FilePlatform platform, FileAccess access) {
+    FileDisk(
+            Path directory,
+            String shareName,
+            @Nullable OffHeapConfig offHeap,
+            FilePlatform platform,
+            FileAccess access) {
         this.platform = platform;
         this.access = access;
         this.offHeap = offHeap;

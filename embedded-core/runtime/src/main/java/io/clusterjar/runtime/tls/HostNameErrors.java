@@ -27,7 +27,8 @@ final class HostNameErrors extends X509ExtendedTrustManager {
         try {
             delegate.checkServerTrusted(chain, type, socket);
         } catch (CertificateException e) {
-            throw explain(e, chain, type, ((SSLSocket) socket).getHandshakeSession().getPeerHost());
+            throw explain(
+                    e, chain, type, ((SSLSocket) socket).getHandshakeSession().getPeerHost());
         }
     }
 

@@ -137,7 +137,9 @@ class AddressChangeTest {
         driver.runRound();
 
         assertThat(monitor.health().isReady()).isFalse();
-        assertThat(monitor.health().reasonCodes()).contains("ADDRESS_UNAVAILABLE").doesNotContain("MISCONFIGURED");
+        assertThat(monitor.health().reasonCodes())
+                .contains("ADDRESS_UNAVAILABLE")
+                .doesNotContain("MISCONFIGURED");
 
         network.own.add(FIRST);
         driver.runRound();
@@ -233,7 +235,8 @@ class AddressChangeTest {
         }
 
         private Reply status() {
-            List<String> peers = listedByPeer.stream().map(ip -> ip + ":" + port).toList();
+            List<String> peers =
+                    listedByPeer.stream().map(ip -> ip + ":" + port).toList();
             var first = new MachineStatus.Node("node-1", "", port, "master", 0, "", "", false, 0, 0);
             List<String> fields =
                     new MachineStatus("peer", true, true, List.of(), List.of(), 0, peers, List.of(first)).encode();
