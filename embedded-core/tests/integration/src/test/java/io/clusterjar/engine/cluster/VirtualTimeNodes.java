@@ -62,7 +62,11 @@ final class VirtualTimeNodes implements AutoCloseable {
         }
         launcher = Launcher.start(
                 new LaunchSpec(
-                        "nodes", definitions, (name, memory) -> disks.computeIfAbsent(name, MemoryDisk::new), 1L, 1),
+                        "nodes",
+                        definitions,
+                        (name, memory, access) -> disks.computeIfAbsent(name, MemoryDisk::new),
+                        1L,
+                        1),
                 runtime,
                 layout);
         launcher.nodes().forEach(managedNode -> nodes.add(new Node(managedNode)));
