@@ -281,7 +281,7 @@ class BackupBeforeResyncTest {
     }
 
     @Test
-    void shouldReplaceOnlyASmallerCopyWhenItHasFourBackups() throws IOException {
+    void shouldNotReplaceAMuchLargerCopyWhenItHasFourBackups() throws IOException {
         edge = replica().start();
         for (int count : List.of(10, 300, 20, 200, 100)) {
             resync(keys("of" + count + ":", count));
@@ -297,6 +297,35 @@ class BackupBeforeResyncTest {
         awaitReason("has 4 such backups");
         assertThat(backups()).isEqualTo(after);
         assertThat(edge.client().get("last0")).isEqualTo("v");
+    }
+
+    @Test
+    void shouldKeepResyncingAndKeepTheLargestBackupWhenACacheRestartsSlightlySmaller() throws IOException {
+        edge = replica().start();
+        for (int count : List.of(95, 100, 90, 85, 80)) {
+            resync(keys("of" + count + ":", count));
+        }
+        List<Path> before = backups();
+
+        resync(keys("of75:", 75));
+        resync(keys("of70:", 70));
+
+        assertThat(backups()).hasSize(4).containsAll(before.subList(0, 3));
+        assertThat(edge.client().get("of70:0")).isEqualTo("v");
+    }
+
+    @Test
+    void shouldNameItsOwnWritesWhenTheyWereSetAsideAsDamaged() throws IOException {
+        edge = master().start();
+        edge.client().set("sale", "own");
+        edge.close();
+        Files.writeString(node().resolve("appendonlydir/appendonly.aof.manifest"), "damaged");
+
+        edge = replica().start();
+        resync(keys("price", 1));
+
+        awaitReason(node().resolve("damaged-1").toString());
+        assertThat(edge.health().reasonCodes()).contains(CODE);
     }
 
     @Test

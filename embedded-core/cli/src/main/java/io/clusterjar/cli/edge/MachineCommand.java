@@ -86,8 +86,8 @@ final class MachineCommand implements Callable<Integer> {
 
     private static String acceptDataLoss(Upstream member) {
         EdgeCluster.acceptDataLoss(member);
-        return "Every slot is served. Confirmed replies also need most copies of each shard. Start the missing machines"
-                + " with empty directories, and run add-machine for each.";
+        return "Every slot is served. Confirmed replies also need most copies of each shard. If machines are missing,"
+                + " start them with empty directories, and run add-machine for each.";
     }
 
     private MachineCommand withJson() {

@@ -26,9 +26,9 @@ final class DamagedCopies {
                 .distinct()
                 .collect(Collectors.joining(", "));
         return Plan.waiting(ReasonCode.QUORUM_LOST.because("no intact copy of " + slots
-                + " is left. The damaged files were set aside in " + places + ". Keep them. To continue with those"
-                + " slots empty, call acceptDataLoss() or run `clusterjar edge accept-data-loss`. Then restore a"
-                + " backup"));
+                + " is left. The damaged files were set aside in " + places + ". Keep them, because an AOF among them"
+                + " can be intact. To continue with those slots empty, call acceptDataLoss() or run `clusterjar edge"
+                + " accept-data-loss`. Then restore a backup, or copy the keys from that AOF"));
     }
 
     /** Returns the steps that remove the markers. */

@@ -1,10 +1,15 @@
 package io.clusterjar.edge.internal.monitor;
 
+import java.util.stream.Stream;
+import java.nio.file.Files;
 import io.clusterjar.engine.site.backup.ResyncBackupFile;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Names each backup that a node has written before a full resync, for as long as the file exists. Thread-safe. */
+/**
+ * Names each backup that a node has written before a full resync, and its own writes that it has set aside as damaged,
+ * for as long as the files exist. Thread-safe.
+ */
 final class ResyncBackupReasons {
     private final String node;
     private final Path directory;
@@ -22,10 +27,21 @@ final class ResyncBackupReasons {
     void refresh() {
         String[] names = directory.toFile().list();
         if (names != null) {
-            texts = ResyncBackupFile.among(List.of(names)).stream()
-                    .map(this::describe)
-                    .toList();
+            Stream<String> saved =
+                    ResyncBackupFile.among(List.of(names)).stream().map(this::describe);
+            Stream<String> damaged = Stream.of(names)
+                    .filter(name -> name.matches("damaged-\\d+"))
+                    .sorted()
+                    .map(directory::resolve)
+                    .filter(ResyncBackupReasons::hasOwnWrites)
+                    .map(set -> node + ": has set damaged files aside as " + set + " and " + set.getFileName()
+                            + ".*, which can have writes that its master lacks. Move them out of the directory");
+            texts = Stream.concat(saved, damaged).toList();
         }
+    }
+
+    private static boolean hasOwnWrites(Path set) {
+        return Files.exists(set.resolve(ResyncBackupFile.OWN_WRITES)) || Files.notExists(set.resolve(SyncRecord.FILE));
     }
 
     private String describe(ResyncBackupFile file) {
@@ -33,7 +49,9 @@ final class ResyncBackupReasons {
                 + (file.hasOwnWrites() ? "its own writes" : "most of its keys") + ". "
                 + (file.events() > 0
                         ? "The file has " + OutboxCount.describe(file.events())
-                                + ". To deliver them, restore it at the start of a master with the outbox. Then remove it"
-                        : "Restore the file if you need that data, and then remove it");
+                                + ". To deliver them, restore it at the start of a master with the outbox"
+                        : "To read it, start a machine with a new directory, no upstream, and restoreFrom(..) or"
+                                + " --restore-from")
+                + ". Then remove it";
     }
 }

@@ -21,7 +21,7 @@ import java.util.List;
  * before the first of them reaches the AOF. That file contains its format version, and only its existence is read.
  */
 final class OwnWrites implements PropagationSink {
-    private static final String FILE = "own-writes";
+    private static final String FILE = ResyncBackupFile.OWN_WRITES;
 
     private final Engine engine;
     private final Disk disk;

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One attempt to write a {@link ResyncBackupFile} while the node serves clients. Confined to the node's thread.
  *
- * <p>Beyond {@link #MAX_FILES}, the new file replaces the smallest one that is not larger, is not the oldest, and has no
- * writes of the machine itself. Without such a file, the attempt fails.
+ * <p>Beyond {@link #MAX_FILES}, the new file replaces the smallest one that is at most twice as large, and has no writes
+ * of the machine itself. The oldest and the largest file stay. Without such a file, the attempt fails.
  */
 final class ResyncBackup {
     static final int MAX_FILES = 4;
@@ -111,8 +111,13 @@ final class ResyncBackup {
             return List.of();
         }
         List<String> candidates = new ArrayList<>();
+        long largestBytes = newBytes;
+        for (ResyncBackupFile old : existing) {
+            largestBytes = Math.max(largestBytes, lengthBytesOf(old.name()));
+        }
+        long limitBytes = Math.max(newBytes, Math.min(2 * newBytes, largestBytes - 1));
         for (ResyncBackupFile old : existing.subList(1, existing.size())) {
-            if (!old.hasOwnWrites() && lengthBytesOf(old.name()) <= newBytes) {
+            if (!old.hasOwnWrites() && lengthBytesOf(old.name()) <= limitBytes) {
                 candidates.add(old.name());
             }
         }

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  * @param number orders the files, because the clock can be wrong
  */
 public record ResyncBackupFile(String name, long number, boolean hasOwnWrites, long events) {
+    /** The file that marks a replica's directory as having writes that did not come from a master. */
+    public static final String OWN_WRITES = "own-writes";
+
     private static final String PREFIX = "before-resync-";
     private static final Pattern NAME =
             Pattern.compile(PREFIX + "(\\d{1,15})-\\w+-(copy|own)(?:-(\\d{1,15})-events)?\\.rdb");
