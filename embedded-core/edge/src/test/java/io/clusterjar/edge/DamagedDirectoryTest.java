@@ -165,13 +165,29 @@ class DamagedDirectoryTest {
 
         try (EdgeRedis edge = builder.start()) {
             assertThat(events.next(FILES_DAMAGED).message()).contains("appendonly.aof.1.incr.aof", "damaged-1");
-            central.await().until("it is healthy", () -> edge.health().reasons().isEmpty());
+            central.await().untilAsserted(() -> assertThat(edge.health().reasonCodes())
+                    .as("the files of a former master")
+                    .containsExactly("DATA_REPLACED"));
             assertThat(edge.client().get("price")).isEqualTo("5");
         }
         assertThat(directory.resolve("node-1/damaged-1.appendonlydir/appendonly.aof"))
                 .hasSameBinaryContentAs(backup);
         try (EdgeRedis edge = builder.start()) {
             assertThat(edge.client().get("price")).isEqualTo("5");
+        }
+    }
+
+    @Test
+    void shouldBecomeHealthyWhenTheDamagedFilesWereOnlyACopy() throws Exception {
+        EdgeRedisBuilder builder = builder().replicaOf(upstream(central.initialMaster()));
+        try (EdgeRedis edge = builder.start()) {
+            central.await().until("it is healthy", () -> edge.health().reasons().isEmpty());
+        }
+        Files.writeString(directory.resolve("node-1/appendonlydir/appendonly.aof.manifest"), "damaged");
+
+        try (EdgeRedis edge = builder.start()) {
+            assertThat(events.next(FILES_DAMAGED).message()).contains("damaged-1");
+            central.await().until("it is healthy", () -> edge.health().reasons().isEmpty());
         }
     }
 

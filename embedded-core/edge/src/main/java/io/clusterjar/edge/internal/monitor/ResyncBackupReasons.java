@@ -1,10 +1,10 @@
 package io.clusterjar.edge.internal.monitor;
 
-import java.util.stream.Stream;
-import java.nio.file.Files;
 import io.clusterjar.engine.site.backup.ResyncBackupFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Names each backup that a node has written before a full resync, and its own writes that it has set aside as damaged,
