@@ -251,6 +251,9 @@
                     <!-- The older Spring Boot needs an older Jedis. -->
                     <exclude>**/SpringDataWithJedisTest.java</exclude>
                     <exclude>**/TurnoverWithJedisTest.java</exclude>
+                    <!-- These need Jedis or the actuator, which that class path lacks. -->
+                    <exclude>**/GeneratedPasswordTest.java</exclude>
+                    <exclude>**/LostAddressTest.java</exclude>
                     <!-- These use OwnClients, which needs Jedis. -->
                     <exclude>**/readme/ClientSetUp*</exclude>
                     <exclude>**/readme/JedisRetryTest.java</exclude>
