@@ -46,7 +46,7 @@ final class IndexWrites {
         return call.reply().ok();
     }
 
-    /** An edge replica keeps its indexes through a full resync, so it can have one that its master defines anew. */
+    /** An edge replica keeps its indexes through a full resync, so its master can create one that it already has. */
     private void dropIfOutdated(Call call, String name) {
         ServerConfig config = indexes.context().config();
         boolean keepsIndexes = config.protectsData() && config.siteCopies() == 0;
