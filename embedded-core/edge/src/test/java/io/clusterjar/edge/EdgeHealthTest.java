@@ -190,8 +190,12 @@ class EdgeHealthTest {
     @Test
     void shouldBeLiveButNotReadyWhileTheAofCannotBeWritten() throws Exception {
         try (EdgeRedis edge = builder().config("appendfsync", "everysec").start()) {
+            edge.client().set("a", "0");
             Fault full = nodeOf(edge).disk().full();
-            assertThatThrownBy(() -> edge.client().set("a", "1")).hasMessageStartingWith("MISCONF");
+            // A write that fits into the padding of the AOF is executed, and its outcome is unknown.
+            String largerThanThePadding = "x".repeat(1 << 20);
+            assertThatThrownBy(() -> edge.client().set("a", largerThanThePadding))
+                    .hasMessageStartingWith("MISCONF");
 
             assertThat(events.next(DISK_FAILED).message()).isEqualTo("cannot write the AOF: No space left on device");
             assertThat(edge.health()).hasToString("not ready: node-1: cannot write the AOF: No space left on device");
