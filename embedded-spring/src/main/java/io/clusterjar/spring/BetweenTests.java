@@ -18,7 +18,8 @@ import io.clusterjar.RedisDeployment;
  * <ul>
  *   <li><b>Lettuce:</b> Reloads the topology, reconnects without its delay and subscribes again. Spring's pools discard
  *       their idle connections. A shared connection is replaced only if its options forbid a reconnect. Pops and group
- *       reads end early if they have a timeout and began after the fault, or if Lettuce has given them up.
+ *       reads end early if they have a timeout and began after the fault, or if Lettuce has given them up. Under
+ *       Sentinel, a topology refresh that the earlier test has caused is cancelled.
  *   <li><b>Jedis:</b> Discards idle connections, and reloads the slots or the master. A single {@code Jedis}
  *       reconnects.
  *   <li><b>Redisson:</b> Scans the topology at once. The cleanup waits until it has reconnected, which can take

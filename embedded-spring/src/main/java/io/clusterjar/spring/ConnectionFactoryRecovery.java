@@ -110,6 +110,7 @@ final class ConnectionFactoryRecovery implements RecoverableClient {
         }
         inUse.removeIf(connection -> !connection.isA("StatefulRedisMasterReplicaConnectionImpl"));
         if (!inUse.isEmpty()) {
+            inUse.forEach(it -> LettuceRecovery.cancelRefresh(it.as(Object.class)));
             Reflected fresh = provider.call("getConnection", StatefulConnection.class);
             Reflected nodes = routingOf(fresh).field("knownNodes");
             fresh.call("close");

@@ -29,7 +29,8 @@ final class LettuceConnection {
 
     private final Reflected connection;
     private final Reflected endpoint;
-    private Set<Integer> portsToLeave;
+    private Set<Integer> nodePorts = Set.of();
+    private Set<Integer> replicaPorts = Set.of();
     private @Nullable Future<?> ping;
     private long pingSentNs;
     private int reconnects;
@@ -42,15 +43,32 @@ final class LettuceConnection {
 
     private @Nullable LettuceCommand lastFailed;
 
-    /** @param portsToLeave the ports from which to disconnect once, so that Lettuce queries the sentinels again */
-    LettuceConnection(Reflected connection, Set<Integer> portsToLeave) {
+    LettuceConnection(Reflected connection) {
         this.connection = connection;
-        this.portsToLeave = portsToLeave;
         Reflected writer = connection.call("getChannelWriter");
         while (!writer.isA("DefaultEndpoint")) {
             writer = writer.field("delegate", "writer", "defaultWriter");
         }
         endpoint = writer;
+    }
+
+    /** Makes {@link #advance} disconnect once if the channel leads to the wrong one of these nodes. */
+    void leaveWrongNode(Set<Integer> nodePorts, Set<Integer> replicaPorts) {
+        this.nodePorts = nodePorts;
+        this.replicaPorts = replicaPorts;
+    }
+
+    /** A Sentinel URI asks for the master. Another URI names a node, from which a failover can have redirected it. */
+    private boolean isWrongNode(int port) {
+        if (!nodePorts.contains(port)) {
+            return false;
+        }
+        String uri = watchdog().isNull()
+                ? null
+                : String.valueOf(watchdog().field("redisUri").value());
+        return uri == null || uri.contains("-sentinel:")
+                ? replicaPorts.contains(port)
+                : !uri.matches(".*:" + port + "\\b.*");
     }
 
     /** Returns true if the connection has no channel, and Lettuce will not open one. */
@@ -118,12 +136,9 @@ final class LettuceConnection {
             isLate = true;
             return connection.call("isClosed").isTrue() || !endReconnectDelay();
         }
-        if (channel.call("remoteAddress").value() instanceof InetSocketAddress remote
-                && portsToLeave.contains(remote.getPort())
-                && (watchdog().isNull()
-                        || String.valueOf(watchdog().field("redisUri").value()).contains("-sentinel:"))) {
-            portsToLeave = Set.of();
-            Polling.resultOf("the channel to a former master has closed", (Future<?>)
+        if (channel.call("remoteAddress").value() instanceof InetSocketAddress remote && isWrongNode(remote.getPort())) {
+            nodePorts = Set.of();
+            Polling.resultOf("the channel to the wrong node has closed", (Future<?>)
                     channel.call("close").as(Future.class));
             return false;
         }

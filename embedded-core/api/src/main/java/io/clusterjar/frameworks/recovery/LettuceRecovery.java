@@ -46,11 +46,17 @@ public final class LettuceRecovery implements RecoverableClient {
 
     @Override
     public boolean hasAbandonedPop() {
-        return connections(Set.of()).stream().anyMatch(LettuceConnection::hasAbandonedPop);
+        return connections().stream().anyMatch(LettuceConnection::hasAbandonedPop);
+    }
+
+    /** Cancels the refresh that an earlier Sentinel event has scheduled for a master/replica connection. */
+    public static void cancelRefresh(Object connection) {
+        MutedRefresh.install(new Reflected(connection));
     }
 
     /** Reloads the nodes of a master/replica connection, which Lettuce does five seconds after a Sentinel event. */
     public void refreshFromSentinels(Object connection) {
+        cancelRefresh(connection);
         Reflected provider =
                 new Reflected(connection).call("getChannelWriter").field("masterReplicaConnectionProvider");
         Reflected uri = provider.field("initialRedisUri");
@@ -61,7 +67,7 @@ public final class LettuceRecovery implements RecoverableClient {
 
     /** Reconnects what is broken, and gives up early, because the client's server may be down on purpose. */
     public void tryReconnect() {
-        List<LettuceConnection> pending = new ArrayList<>(connections(Set.of()));
+        List<LettuceConnection> pending = new ArrayList<>(connections());
         Polling.atMost(TRY_TIMEOUT, "all connections of Lettuce are open", () -> {
             pending.removeIf(it -> it.advance(null) || it.reconnects() > 2);
             return pending.isEmpty();
@@ -70,35 +76,37 @@ public final class LettuceRecovery implements RecoverableClient {
 
     /** Returns true if a connection is broken, and the client's options forbid a reconnect. */
     public boolean hasLostAConnection() {
-        return connections(Set.of()).stream().anyMatch(LettuceConnection::isLost);
+        return connections().stream().anyMatch(LettuceConnection::isLost);
     }
 
     /** Returns true if the client has an open channel to this port. */
     public boolean isConnectedTo(int port) {
-        return connections(Set.of()).stream().anyMatch(it -> it.isConnectedTo(port));
+        return connections().stream().anyMatch(it -> it.isConnectedTo(port));
     }
 
     /** Returns true if the client has lost a channel to this port, and has not opened the next. */
     public boolean isReconnectingTo(int port) {
-        return connections(Set.of()).stream().anyMatch(it -> it.isReconnectingTo(port));
+        return connections().stream().anyMatch(it -> it.isReconnectingTo(port));
     }
 
     /** Returns true if a cluster client has routed a command to this port, and still holds that connection. */
     public boolean hasRoutedTo(int port) {
-        return connections(Set.of()).stream()
+        return connections().stream()
                 .anyMatch(it -> !it.isDefaultOfCluster() && (it.isConnectedTo(port) || it.isReconnectingTo(port)));
     }
 
     /** Returns true if a command waits for a reconnect to this port. */
     public boolean hasQueuedCommandFor(int port) {
-        return connections(Set.of()).stream().anyMatch(it -> it.isReconnectingTo(port) && it.hasQueuedCommand());
+        return connections().stream().anyMatch(it -> it.isReconnectingTo(port) && it.hasQueuedCommand());
     }
 
     private void reconnect() {
-        List<LettuceConnection> pending = new ArrayList<>(connections(
-                DeploymentMode.of(deployment) == DeploymentMode.SENTINEL
-                        ? NodePorts.ofReplicas(deployment)
-                        : Set.of()));
+        List<LettuceConnection> pending = new ArrayList<>(connections());
+        if (DeploymentMode.of(deployment) == DeploymentMode.SENTINEL) {
+            Set<Integer> all = NodePorts.of(deployment, deployment.nodes());
+            Set<Integer> replicas = NodePorts.ofReplicas(deployment);
+            pending.forEach(it -> it.leaveWrongNode(all, replicas));
+        }
         Deployment nodes = Handles.deployment(deployment);
         LatePolls polls = nodes.usesRedisServer() ? null : new LatePolls(nodes);
         Polling.until("all connections of Lettuce are open", () -> {
@@ -107,10 +115,10 @@ public final class LettuceRecovery implements RecoverableClient {
         });
     }
 
-    private List<LettuceConnection> connections(Set<Integer> formerMasters) {
+    private List<LettuceConnection> connections() {
         return client.field("closeableResources").elements().stream()
                 .filter(resource -> resource.isA("RedisChannelHandler"))
-                .map(resource -> new LettuceConnection(resource, formerMasters))
+                .map(LettuceConnection::new)
                 .toList();
     }
 }
