@@ -51,6 +51,7 @@ public final class DataCleanup {
             deployment.atSafepoint(() -> {
                 launcher.requests().recordingSwitch().clear();
                 deployment.chaos().clear();
+                deployment.embeddedNodes().forEach(node -> node.inspector().forgetElections());
                 launcher.clearTimeline("emptied");
             });
         } catch (RedisErrorException e) {

@@ -138,6 +138,11 @@ final class ClusterElectionContext implements ElectionContext {
     }
 
     @Override
+    public boolean isSite() {
+        return settings.isSite();
+    }
+
+    @Override
     public int shardRank(long nowMs) {
         if (!has(ClusterFeature.ORDERED_ELECTIONS)) {
             return 0;

@@ -229,6 +229,14 @@ public final class ClusterStateMachine {
         manual.onCommand(force, nowMs);
     }
 
+    /** Ends the waits that follow an election, for candidates and voters. No election may be in progress. */
+    public void forgetElections() {
+        candidate.reset();
+        for (KnownNode node : state.nodes()) {
+            node.votedMs(0);
+        }
+    }
+
     /** Implements {@code CLUSTER BUMPEPOCH}. Returns false if this node already has the greatest epoch. */
     boolean bumpEpoch() {
         boolean bumped = state.bumpEpochWithoutConsensus();

@@ -237,6 +237,13 @@ public final class NodeInspector {
         return cluster == null ? 0 : cluster.state().bumpedEpoch();
     }
 
+    /** Keeps the elections of one test from delaying those of the next. Requires a converged cluster. */
+    public void forgetElections() {
+        if (cluster != null) {
+            cluster.stateMachine().forgetElections();
+        }
+    }
+
     public long lastVoteEpoch() {
         return cluster == null ? 0 : cluster.state().lastVoteEpoch();
     }

@@ -40,6 +40,8 @@ public enum ClusterFeature implements Feature {
     REPLACED_NODES_FAIL(VALKEY_8_1, VALKEY_9_1),
     /** A node repeats MEET until it is answered, and meets a peer again that does not connect back. */
     REPEATED_MEET(VALKEY_8_1, VALKEY_9_1),
+    /** A node dials a lost peer 20 times per node timeout. It pings only when it dials, so failures are found later. */
+    THROTTLED_RECONNECTS(VALKEY_9_1),
     /** A new config epoch is broadcast at once. */
     EPOCH_BROADCAST(REDIS_8_8, VALKEY_8_1, VALKEY_9_1),
     /** Shard IDs distinguish a failover from a move to another shard, after which a replica discards its offset. */

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.engine.cluster.SimulatedBus.FakeNode;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
 import io.clusterjar.engine.cluster.gossip.NodeFlag;
+import io.clusterjar.engine.profile.ServerProfile;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rate at which a node dials a peer that refuses its bus connections. */
 class ReconnectBackoffTest {
@@ -44,10 +45,24 @@ class ReconnectBackoffTest {
         assertThat(survivor.dials).isEqualTo(dialsPerMinute);
     }
 
+    @Test
+    void shouldStartTheNodeTimeoutOnASiteWhenTheLinkCloses() {
+        assertThat(timeUntilFlaggedMs(true, NodeFlag.PFAIL | NodeFlag.FAIL)).isBetween(2000L, 2200L);
+        assertThat(timeUntilFlaggedMs(true, NodeFlag.FAIL)).isLessThanOrEqualTo(timeUntilFlaggedMs(false, NodeFlag.FAIL));
+    }
+
+    /** The counts are those of the real servers. */
     @ParameterizedTest
-    @ValueSource(ints = {NodeFlag.PFAIL | NodeFlag.FAIL, NodeFlag.FAIL})
-    void shouldDetectAFailureAsEarlyAsRedis(int flags) {
-        assertThat(timeUntilFlaggedMs(true, flags)).isEqualTo(timeUntilFlaggedMs(false, flags));
+    @CsvSource({"REDIS_8_8, 15000, 240", "VALKEY_9_1, 15000, 30", "VALKEY_9_1, 5000, 80", "VALKEY_9_1, 2000, 240"})
+    void shouldDialByVersionWhenAPeerHasCrashed(ServerProfile profile, long nodeTimeoutMs, int dials) {
+        SimulatedBus bus = withCrashedPeer(false);
+        bus.profile = profile;
+        bus.nodeTimeoutMs = nodeTimeoutMs;
+        bus.nodes.get(0).dials = 0;
+
+        bus.run(24_000);
+
+        assertThat(bus.nodes.get(0).dials).isEqualTo(dials);
     }
 
     /** A paused node answers, but opens no link of its own. */

@@ -88,6 +88,17 @@ public final class Candidate {
             trace.onElected(epoch, votes);
             actions.promote(epoch, nowMs);
             manual.reset();
+            onWon();
+        }
+    }
+
+    /**
+     * Keeps the start time, so that a winner that is demoted waits as long as a loser before it stands again. A site
+     * does not wait. Unlike Redis, it discards the votes, which it could otherwise reuse against its new master.
+     */
+    private void onWon() {
+        votes = 0;
+        if (context.isSite()) {
             reset();
         }
     }
@@ -204,8 +215,8 @@ public final class Candidate {
         }
     }
 
-    /** Discards the votes. A winner that is demoted immediately could otherwise reuse them against its new master. */
-    private void reset() {
+    /** Forgets the last election, so that the next one need not wait for it to expire. */
+    public void reset() {
         startMs = NEVER;
         votesRequested = false;
         votes = 0;

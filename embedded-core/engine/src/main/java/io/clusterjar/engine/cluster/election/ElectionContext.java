@@ -57,6 +57,11 @@ public interface ElectionContext {
         return false;
     }
 
+    /** Returns true on an edge site. */
+    default boolean isSite() {
+        return false;
+    }
+
     /** Returns the number of other failed shards that hold their election before this one. */
     default int shardRank(long nowMs) {
         return 0;

@@ -17,6 +17,7 @@ public final class Membership {
     private static final long MIN_HANDSHAKE_TIMEOUT_MS = 1000;
     private static final int TICKS_PER_RANDOM_PING = 10;
     private static final int DIAL_BACKOFF_TICKS = 10;
+    private static final int THROTTLED_DIALS_PER_TIMEOUT = 20;
     private static final int RANDOM_PING_SAMPLE = 5;
 
     private final ClusterState state;
@@ -83,13 +84,16 @@ public final class Membership {
         }
     }
 
-    /** Handles a failed connection attempt or a broken link. */
+    /**
+     * Handles a failed connection attempt or a broken link. In Redis, that does not start the node timeout. The next
+     * regular ping does, which the cron queues on a link that is still connecting. A site does not wait for that ping.
+     */
     public void onClosed(BusLink link, long nowMs) {
         KnownNode node = link.node();
         boolean current = node != null && node.link() == link;
         link.detach();
-        if (current && node != null && node.pingSentMs() == 0 && settings.reconnects()) {
-            node.setPingSentMs(nowMs); // start failure detection even if no ping can be sent
+        if (settings.isSite() && current && node != null && node.pingSentMs() == 0 && settings.reconnects()) {
+            node.setPingSentMs(nowMs);
         }
     }
 
@@ -241,13 +245,28 @@ public final class Membership {
         state.pfailCount = pfailCount;
     }
 
-    /** Redis dials in every cron run. A site backs off after the node timeout, so failure detection is the same. */
     private void dialIfDue(KnownNode node, long nowMs) {
-        boolean timedOut = node.pingSentMs() != 0 && nowMs - node.pingSentMs() > settings.nodeTimeoutMs();
-        if (!settings.isSite() || !timedOut || ticks >= node.nextDialTick()) {
-            node.setNextDialTick(ticks + DIAL_BACKOFF_TICKS);
+        if (!backsOff(node, nowMs) || ticks >= node.nextDialTick()) {
+            node.setNextDialTick(ticks + (settings.isSite() ? DIAL_BACKOFF_TICKS : throttledDialTicks()));
             node.setLink(actions.connect(node, node.ip(), node.busPort(), nowMs));
         }
+    }
+
+    /**
+     * Redis dials in every cron run. A site backs off after the node timeout, which does not delay failure detection.
+     * Valkey 9 backs off at once, unless the cluster is too large to dial one node per run in half a node timeout.
+     */
+    private boolean backsOff(KnownNode node, long nowMs) {
+        if (settings.isSite()) {
+            return node.pingSentMs() != 0 && nowMs - node.pingSentMs() > settings.nodeTimeoutMs();
+        }
+        return settings.has(ClusterFeature.THROTTLED_RECONNECTS)
+                && node.inboundLink() == null
+                && state.nodes().size() * CRON_PERIOD_MS < settings.nodeTimeoutMs() / 2;
+    }
+
+    private long throttledDialTicks() {
+        return (settings.nodeTimeoutMs() / THROTTLED_DIALS_PER_TIMEOUT + CRON_PERIOD_MS - 1) / CRON_PERIOD_MS;
     }
 
     long handshakeTimeoutMs() {

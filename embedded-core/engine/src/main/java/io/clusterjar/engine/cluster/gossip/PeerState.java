@@ -13,7 +13,7 @@ abstract sealed class PeerState extends GossipFields permits KnownNode {
     private boolean skipInitialPing;
 
     private long dataReceivedMs;
-    /** The cron run before which a site does not dial this peer again, if it has timed out. */
+    /** The cron run before which a node that backs off does not dial this peer again. */
     private long nextDialTick;
 
     /** The time since which the peer should have opened a link, or 0 if it is not expected to. */

@@ -163,7 +163,23 @@ class CandidateTest {
         candidate.onVote("c", 6);
         candidate.advance(START_MS + 900);
 
-        assertThat(cluster.actions).containsOnlyOnce("promote 6").endsWith("announce");
+        assertThat(cluster.actions).containsOnlyOnce("promote 6").endsWith("promote 6");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 8000, 1", "false, 8001, 2", "true, 100, 2"})
+    void shouldWaitExceptOnASiteWhenAWinnerStandsAgain(boolean site, long afterMs, int elections) {
+        cluster.site = site;
+        long requestedMs = START_MS + 500 + JITTER_MS;
+        candidate.advance(START_MS);
+        candidate.advance(requestedMs);
+        candidate.onVote("a", 6);
+        candidate.onVote("b", 6);
+        candidate.advance(requestedMs);
+
+        candidate.advance(requestedMs + afterMs);
+
+        assertThat(cluster.actions).filteredOn("announce"::equals).hasSize(elections);
     }
 
     @Test

@@ -25,6 +25,7 @@ final class FakeElectionContext implements ElectionContext, ElectionActions {
     long nodeTimeoutMs = 2000;
     int validityFactor = 10;
     boolean noFailover;
+    boolean site;
     ServerProfile profile = ServerProfile.REDIS_7_2;
     /** The recorded actions, in order. */
     final List<String> actions = new ArrayList<>();
@@ -32,6 +33,11 @@ final class FakeElectionContext implements ElectionContext, ElectionActions {
     @Override
     public boolean has(ClusterFeature feature) {
         return profile.has(feature);
+    }
+
+    @Override
+    public boolean isSite() {
+        return site;
     }
 
     @Override
