@@ -3,6 +3,7 @@ package io.clusterjar.junit5;
 import io.clusterjar.junit5.DeploymentAnnotations.Declaration;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestInstancePreDestroyCallback;
 import org.junit.jupiter.api.extension.TestWatcher;
@@ -12,7 +13,10 @@ import org.junit.jupiter.api.extension.TestWatcher;
  * interfaces that JUnit 5.8 has.
  */
 final class AnnotationExtension extends DeploymentExtension
-        implements AfterTestExecutionCallback, TestInstancePreDestroyCallback, TestWatcher {
+        implements BeforeTestExecutionCallback,
+                AfterTestExecutionCallback,
+                TestInstancePreDestroyCallback,
+                TestWatcher {
     @Override
     Optional<Declaration> declared(ExtensionContext context) {
         return DeploymentAnnotations.find(context);
@@ -23,10 +27,15 @@ final class AnnotationExtension extends DeploymentExtension
         return Registrations.resolvesAnnotated(this, context);
     }
 
+    @Override
+    public void beforeTestExecution(ExtensionContext context) {
+        SpringCheck.beforeTest(context);
+    }
+
     /** Runs before {@code @DirtiesContext} can close the Spring context. */
     @Override
     public void afterTestExecution(ExtensionContext context) {
-        SpringWarning.check(context, context.getExecutionException().isPresent());
+        SpringCheck.afterTest(context);
     }
 
     /** Also called for a disabled test. */

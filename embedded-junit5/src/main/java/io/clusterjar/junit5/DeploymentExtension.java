@@ -175,7 +175,7 @@ abstract sealed class DeploymentExtension
             if (DeploymentParameters.supports(parameter)) {
                 return DeploymentParameters.resolve(request);
             }
-            SpringWarning.onClientInjected(context);
+            SpringCheck.onClientInjected(context);
             return ClientParameters.resolve(request);
         } catch (TestAbortedException abort) {
             if (!(parameter.getDeclaringExecutable() instanceof Constructor)) {

@@ -42,13 +42,14 @@ final class FailureHandler {
             return List.of();
         }
         return DeploymentStore.running(context).stream()
-                .map(holder -> new Subject(holder.request().toString(), holder.deployment(), notes(holder, context)))
+                .map(holder ->
+                        new Subject(holder.request().toString(), holder.deployment(), notes(holder, failure, context)))
                 .toList();
     }
 
-    private static List<String> notes(DeploymentHolder holder, ExtensionContext context) {
+    private static List<String> notes(DeploymentHolder holder, Throwable failure, ExtensionContext context) {
         List<String> notes = new ArrayList<>();
-        FailedTests.testContext(context).ifPresent(test -> notes.addAll(SpringWarning.check(test, true)));
+        FailedTests.testContext(context).ifPresent(test -> notes.addAll(SpringCheck.notes(test, failure)));
         context.getTestClass().map(holder.removedSetUp()::reportLines).ifPresent(notes::addAll);
         return notes;
     }

@@ -3,15 +3,22 @@ package io.clusterjar.junit5;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.frameworks.SeedAddress;
 import io.clusterjar.frameworks.recovery.Reflected;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /** The Spring context of a test, read by reflection because Spring is optional. It loads no context and no bean. */
 record SpringContext(Reflected manager) {
+    /** The property that lists the client beans which may use another server. */
+    static final String EXTERNAL_CLIENTS = "clusterjar.external-clients";
+
+    private static final String EDGE = "io.clusterjar.edge.EdgeRedis";
     private static final String EXTENSION = "org.springframework.test.context.junit.jupiter.SpringExtension";
     private static final String REDISSON = "org.redisson.Redisson";
     private static final Set<String> FACTORIES = Set.of(
@@ -30,30 +37,41 @@ record SpringContext(Reflected manager) {
         }
     }
 
-    /** Returns true if the context has a known Redis client, and no bean refers to this or any other deployment. */
-    boolean usesOnlyOtherServers(RedisDeployment deployment) {
-        boolean hasClient = false;
-        for (Object bean : singletons()) {
-            List<SeedAddress> addresses = addressesOf(bean);
-            if (bean instanceof RedisDeployment || addresses.stream().anyMatch(it -> it.belongsTo(deployment))) {
-                return false;
+    /**
+     * Returns the addresses of the known client beans, by name, except for those that may use another server. Returns
+     * none if any client uses one of the deployments, or if the application is an edge machine with its own server.
+     */
+    Map<String, List<SeedAddress>> clientsOfOtherServers(List<RedisDeployment> deployments) {
+        Map<String, List<SeedAddress>> clients = new LinkedHashMap<>();
+        for (Map.Entry<String, Object> bean : singletons().entrySet()) {
+            List<SeedAddress> addresses = addressesOf(bean.getValue());
+            if (bean.getValue().getClass().getName().equals(EDGE)
+                    || addresses.stream().anyMatch(it -> deployments.stream().anyMatch(it::hasBelongedTo))) {
+                return Map.of();
             }
-            hasClient |= !addresses.isEmpty() || bean.getClass().getName().equals(REDISSON);
+            if (!addresses.isEmpty() && !isExternal(bean.getKey())) {
+                clients.put(bean.getKey(), addresses);
+            }
         }
-        return hasClient;
+        return clients;
     }
 
-    /** Logs like Spring. When a context closes, Spring Boot disconnects {@link System.Logger} from its log. */
-    void warn(String category, String message) throws ReflectiveOperationException {
-        ClassLoader loader = manager.as(Object.class).getClass().getClassLoader();
-        Object log = Class.forName("org.apache.commons.logging.LogFactory", true, loader)
-                .getMethod("getLog", String.class)
-                .invoke(null, category);
-        new Reflected(log).call("warn", message);
+    /** The property is a list with commas or with indexes. */
+    private boolean isExternal(String bean) {
+        Reflected environment =
+                manager.call("getTestContext").call("getApplicationContext").call("getEnvironment");
+        return Stream.concat(
+                        Stream.of(environment.call("getProperty", EXTERNAL_CLIENTS)),
+                        Stream.iterate(0, i -> i + 1)
+                                .map(i -> environment.call("getProperty", EXTERNAL_CLIENTS + "[" + i + "]"))
+                                .takeWhile(it -> !it.isNull()))
+                .filter(it -> !it.isNull())
+                .flatMap(it -> Stream.of(it.as(String.class).split(",", -1)))
+                .anyMatch(it -> it.strip().equals(bean));
     }
 
-    private List<Object> singletons() {
-        List<Object> beans = new ArrayList<>();
+    private Map<String, Object> singletons() {
+        Map<String, Object> beans = new LinkedHashMap<>();
         Reflected test = manager.call("getTestContext");
         if (test.call("hasApplicationContext").isTrue()) {
             for (Reflected context = test.call("getApplicationContext");
@@ -63,7 +81,7 @@ record SpringContext(Reflected manager) {
                 for (String name : factory.call("getSingletonNames").as(String[].class)) {
                     Object bean = factory.call("getSingleton", name).value();
                     if (bean != null) {
-                        beans.add(bean);
+                        beans.putIfAbsent(name, bean);
                     }
                 }
             }
@@ -71,8 +89,11 @@ record SpringContext(Reflected manager) {
         return beans;
     }
 
-    /** Returns the addresses of a connection factory. It reads fields, because a spy would record a call. */
+    /** Returns the addresses of a client, or none. It reads fields, because a spy would record a call. */
     private static List<SeedAddress> addressesOf(Object bean) {
+        if (bean.getClass().getName().equals(REDISSON)) {
+            return addressesOfRedisson(new Reflected(bean).field("config"));
+        }
         if (!FACTORIES.contains(bean.getClass().getName())) {
             return List.of();
         }
@@ -88,6 +109,24 @@ record SpringContext(Reflected manager) {
         return servers.call(isCluster ? "getClusterNodes" : "getSentinels").elements().stream()
                 .map(node -> address(node, "getHost"))
                 .toList();
+    }
+
+    private static List<SeedAddress> addressesOfRedisson(Reflected config) {
+        return fields(
+                        config,
+                        "singleServerConfig",
+                        "clusterServersConfig",
+                        "sentinelServersConfig",
+                        "replicatedServersConfig",
+                        "masterSlaveServersConfig")
+                .flatMap(servers -> fields(servers, "address", "nodeAddresses", "sentinelAddresses", "masterAddress"))
+                .flatMap(urls -> urls.value() instanceof Collection<?> ? urls.elements().stream() : Stream.of(urls))
+                .map(url -> SeedAddress.parse(url.as(String.class).replaceFirst("^.*(//|@)", "")))
+                .toList();
+    }
+
+    private static Stream<Reflected> fields(Reflected owner, String... names) {
+        return Stream.of(names).filter(owner::hasField).map(owner::field).filter(it -> !it.isNull());
     }
 
     private static SeedAddress address(Reflected server, String hostGetter) {

@@ -88,10 +88,13 @@
  *
  * <h2>Spring tests</h2>
  *
- * <p>These annotations do not configure Spring. If the application uses another server, a warning and the failure
- * report name the Spring annotation, unless the test may have connected it in another way, such as fixed ports, a
- * customizer or a parameter of {@code @BeforeAll}. Requests from any client, even an injected one, also suppress the
- * warning.
+ * <p>These annotations do not configure Spring. A test fails, and names the Spring annotation, if the application has
+ * connection factories or Redisson clients, and none has an address of the deployment. List the beans that are meant to
+ * use another server in the property {@code clusterjar.external-clients}.
+ *
+ * <p>The application may also connect through your own proxy, or with another client, if fixed ports, a customizer or a
+ * parameter of {@code @BeforeAll} provide the address. Such a test passes if it sends a request to the deployment, and
+ * has no injected client.
  *
  * <h2>Older versions of JUnit</h2>
  *

@@ -1,8 +1,6 @@
 package io.clusterjar.spring;
 
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.frameworks.Loggers;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import org.springframework.core.Ordered;
 import org.springframework.test.context.TestContext;
@@ -33,13 +31,10 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
                 cleanup.beforeTest(test.getTestClass(), mode);
             } else if (!DeploymentAnnotation.findAll(test.getTestClass(), TestAnnotations::find)
                     .isEmpty()) {
-                String message = "The annotation on " + test.getTestClass().getName()
+                throw new IllegalStateException("The annotation on "
+                        + test.getTestClass().getName()
                         + " has started no Redis, because the context was loaded without the default customizers. Set"
-                        + " mergeMode = MERGE_WITH_DEFAULTS in @ContextCustomizerFactories";
-                if (CleanupSettings.of(test).isExclusive()) {
-                    throw new IllegalStateException(message);
-                }
-                Loggers.of("io.clusterjar.spring").log(Level.WARNING, message);
+                        + " mergeMode = MERGE_WITH_DEFAULTS in @ContextCustomizerFactories");
             }
         }
     }

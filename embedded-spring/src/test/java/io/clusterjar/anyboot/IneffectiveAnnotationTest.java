@@ -197,6 +197,7 @@ class IneffectiveAnnotationTest {
                 WithChaos.class,
                 WithCleanup.class,
                 WithStrictConfiguration.class,
+                WithoutCustomizers.class,
                 CleanupWithoutCustomizers.class
             })
     void shouldFailWhenTheDefaultsAreReplaced(Class<?> type) {
@@ -251,7 +252,6 @@ class IneffectiveAnnotationTest {
             classes = {
                 RedisWithoutSpring.class,
                 InheritsUnused.class,
-                WithoutCustomizers.class,
                 UnusedConfiguration.class,
                 InactiveConfiguration.class,
                 OverriddenSetUp.class,

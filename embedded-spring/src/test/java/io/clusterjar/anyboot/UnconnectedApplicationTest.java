@@ -3,10 +3,6 @@ package io.clusterjar.anyboot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.clusterjar.DeploymentCustomizer;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedRedisBuilder;
@@ -20,23 +16,19 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
@@ -46,6 +38,7 @@ import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestExecutionListeners;
 import org.springframework.test.context.TestPropertySource;
@@ -85,7 +78,14 @@ class UnconnectedApplicationTest {
         }
     }
 
-    static class RedissonOnAnotherServer {
+    static class OnPort {
+        @Bean
+        LettuceConnectionFactory factory(@Value("${cache.port}") int port) {
+            return new LettuceConnectionFactory(HOST, port);
+        }
+    }
+
+    static class RedissonOnPort {
         @Bean(destroyMethod = "shutdown")
         RedissonClient redisson(@Value("${cache.port}") int port) {
             Config config = new Config();
@@ -143,7 +143,7 @@ class UnconnectedApplicationTest {
 
     @RedisStandalone
     @DirtiesContext
-    @SpringJUnitConfig(RedissonOnAnotherServer.class)
+    @SpringJUnitConfig(RedissonOnPort.class)
     static class WithRedisson extends Case {}
 
     static class Fails extends Unconnected {
@@ -171,14 +171,18 @@ class UnconnectedApplicationTest {
     @RedisStandalone
     static class NoContext extends Case {}
 
-    @SpringJUnitConfig(Lettuce.class)
+    @SpringJUnitConfig(Application.Redis.class)
     @RedisStandalone
     @EmbeddedRedisStandalone
-    @TestPropertySource(properties = "clusterjar.external-clients=factory")
     @DirtiesContext
     static class BothAnnotations extends Case {}
 
-    /** The application may have the address of a proxy, and need not use it in each class. */
+    @TestPropertySource(properties = "clusterjar.external-clients=other, factory")
+    static class MeantForAnotherServer extends Unconnected {
+        @Test
+        void test() {}
+    }
+
     @SpringJUnitConfig(Lettuce.class)
     @RedisStandalone
     static class AddressKnownEarly extends Case {
@@ -193,7 +197,12 @@ class UnconnectedApplicationTest {
 
     @SpringJUnitConfig(Lettuce.class)
     @RedisStandalone(customizer = AnyCustomizer.class)
-    static class Customized extends Case {}
+    static class Customized {
+        @Test
+        void test(Jedis jedis) {
+            jedis.get("cart");
+        }
+    }
 
     @SpringJUnitConfig(Lettuce.class)
     @RedisStandalone
@@ -205,119 +214,127 @@ class UnconnectedApplicationTest {
         }
     }
 
-    @TestMethodOrder(MethodOrderer.MethodName.class)
-    static class OwnClientInALaterTest extends Unconnected {
+    static class NeverRuns extends Unconnected {
         @Test
-        void first() {}
-
-        @Test
-        void second(EmbeddedRedis redis) throws IOException {
-            try (TcpProxy proxy = new TcpProxy(redis);
-                    Jedis jedis = new Jedis(HOST, proxy.port())) {
-                jedis.get("cart");
-            }
+        void test() {
+            fail("The test could have written to the other server");
         }
     }
 
-    static class InjectedClient extends Unconnected {
-        @Test
-        void test(Jedis jedis) {
-            jedis.get("cart");
+    @RedisStandalone
+    @DirtiesContext
+    abstract static class Wired {
+        @AfterAll
+        static void withdraw() {
+            System.clearProperty("cache.port");
         }
     }
 
-    static class SecondDeployment extends Unconnected {
+    @SpringJUnitConfig(OnPort.class)
+    static class BehindAProxy extends Wired {
+        static TcpProxy proxy;
+
+        @BeforeAll
+        static void publish(EmbeddedRedis redis) throws IOException {
+            proxy = new TcpProxy(redis);
+            System.setProperty("cache.port", String.valueOf(proxy.port()));
+        }
+
+        @AfterAll
+        static void close() throws IOException {
+            proxy.close();
+        }
+
+        @Test
+        void test(@Autowired LettuceConnectionFactory factory) {
+            new StringRedisTemplate(factory).opsForValue().set("cart", "book");
+        }
+    }
+
+    @SpringJUnitConfig(OnPort.class)
+    static class Connected extends Wired {
+        @BeforeAll
+        static void publish(EmbeddedRedis redis) {
+            System.setProperty("cache.port", String.valueOf(redis.port()));
+        }
+
+        @Test
+        void test() {}
+
         @Test
         @RedisStandalone
-        void test() {}
+        void withASecondDeployment() {}
     }
 
-    static class ConnectedAndFails extends Unconnected {
+    @SpringJUnitConfig(classes = RedissonOnPort.class, inheritLocations = false)
+    static class ConnectedRedisson extends Connected {}
+
+    static class ConnectedAndFails extends Connected {
         @Test
-        void test(EmbeddedRedis redis) {
-            try (Jedis jedis = new Jedis(HOST, redis.port())) {
-                fail(jedis.get("cart") + " is not a book");
-            }
+        void fails() {
+            fail("This is not a book");
         }
-    }
-
-    private final Logger logger = (Logger) LoggerFactory.getLogger("io.clusterjar.junit5");
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-    @BeforeEach
-    void captureWarnings() {
-        log.start();
-        logger.addAppender(log);
-        logger.setLevel(Level.WARN);
-    }
-
-    @AfterEach
-    void restoreLogger() {
-        logger.detachAppender(log);
-        logger.setLevel(null);
-    }
-
-    private List<String> warnings() {
-        return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
 
     @ParameterizedTest
-    @CsvSource({"Inherited, Standalone", "MetaAnnotated, Cluster", "OnMethod, Sentinel", "Dirtied, Standalone"})
-    void shouldWarnOnceWhenTheApplicationUsesAnotherServer(String name, String topology) throws Exception {
+    @CsvSource({
+        "Inherited, Standalone, 4",
+        "MetaAnnotated, Cluster, 2",
+        "OnMethod, Sentinel, 1",
+        "Dirtied, Standalone, 2",
+        "BothAnnotations, Standalone, 2",
+        "AddressKnownEarly, Standalone, 2",
+        "Customized, Standalone, 1",
+        "NeverRuns, Standalone, 1"
+    })
+    void shouldFailWhenTheApplicationUsesAnotherServer(String name, String topology, int tests) throws Exception {
         assertThat(Cases.failures(Class.forName(getClass().getName() + "$" + name)))
-                .isEmpty();
-
-        assertThat(warnings())
-                .singleElement()
-                .asString()
-                .contains("@Redis" + topology + " on ", "@EmbeddedRedis" + topology);
+                .hasSize(tests)
+                .allSatisfy(it -> assertThat(it)
+                        .hasMessageContainingAll("@Redis" + topology + " on ", "@EmbeddedRedis" + topology)
+                        .hasMessageNotContaining("could have written"));
     }
 
     @Test
     @Tag("slow")
-    void shouldWarnWhenRedissonUsesAnotherServer() {
+    void shouldFailWhenRedissonUsesAnotherServer() {
         try (EmbeddedRedis other = EmbeddedRedis.builder().start()) {
             System.setProperty("cache.port", String.valueOf(other.port()));
-            assertThat(Cases.failures(WithRedisson.class)).isEmpty();
+            assertThat(Cases.failures(WithRedisson.class)).hasSize(2).allSatisfy(it -> assertThat(it)
+                    .hasMessageContainingAll("'redisson' uses " + HOST + ":" + other.port(), "@EmbeddedRedis"));
         } finally {
             System.clearProperty("cache.port");
         }
-
-        assertThat(warnings()).singleElement().asString().contains("@EmbeddedRedisStandalone");
     }
 
     @ParameterizedTest
     @ValueSource(classes = {Fails.class, FailsInSetUp.class})
-    void shouldAddTheWarningToTheReportWhenATestFails(Class<?> type) {
+    void shouldNameTheSpringAnnotationOnceWhenATestFails(Class<?> type) {
         assertThat(Cases.failures(type)).isNotEmpty().allSatisfy(it -> assertThat(text(it))
                 .containsOnlyOnce("@EmbeddedRedisStandalone"));
-        assertThat(warnings()).hasSize(1);
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(
             classes = {
                 NoClient.class,
                 NoContext.class,
-                BothAnnotations.class,
-                AddressKnownEarly.class,
-                Customized.class,
+                MeantForAnotherServer.class,
                 ReconfiguredFactory.class,
-                OwnClientInALaterTest.class,
-                InjectedClient.class,
-                SecondDeployment.class
+                BehindAProxy.class,
+                Connected.class,
+                ConnectedRedisson.class
             })
-    void shouldBeSilentWhenTheApplicationMayBeConnectedOrHasNoClient(Class<?> type) {
+    void shouldPassWhenTheApplicationIsConnectedOrNeedNotBe(Class<?> type) {
         assertThat(Cases.failures(type)).isEmpty();
-        assertThat(warnings()).isEmpty();
     }
 
     @Test
-    void shouldBeSilentWhenAConnectedTestFails() {
+    void shouldNotNameTheSpringAnnotationWhenAConnectedTestFails() {
         assertThat(Cases.failures(ConnectedAndFails.class))
                 .singleElement()
                 .satisfies(it -> assertThat(text(it)).contains("is not a book").doesNotContain("@EmbeddedRedis"));
-        assertThat(warnings()).isEmpty();
     }
 
     private static String text(Throwable failure) {
