@@ -152,7 +152,7 @@ public abstract class CommonOptions {
             description.builder(); // checks the ranges
             return description;
         } catch (IllegalArgumentException e) {
-            throw new UsageException(String.valueOf(e.getMessage()));
+            throw new UsageException(FlagNames.in(String.valueOf(e.getMessage())));
         }
     }
 

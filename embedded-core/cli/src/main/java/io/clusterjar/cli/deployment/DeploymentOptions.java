@@ -44,9 +44,9 @@ public final class DeploymentOptions extends CommonOptions {
             names = "--sentinel",
             paramLabel = "NAMES",
             arity = "0..1",
-            fallbackValue = "mymaster",
             order = 13,
-            description = "Use Sentinel, with one master per comma-separated name (default: mymaster).")
+            description = "Use Sentinel, with one master per comma-separated name (default: those of a sentinel.conf in"
+                    + " --config-file, or else mymaster).")
     private @Nullable String sentinel;
 
     @Option(
@@ -149,10 +149,10 @@ public final class DeploymentOptions extends CommonOptions {
     /** Creates the options of a cluster with three masters and one replica each. */
     public DeploymentOptions() {}
 
-    /** Returns the names of the monitored masters, or an empty list without Sentinel. */
+    /** Returns the names of the monitored masters, or an empty list if {@code --sentinel} names none. */
     @Override
     public List<String> getSentinel() {
-        return sentinel == null ? List.of() : List.of(sentinel.split(","));
+        return sentinel == null || sentinel.isEmpty() ? List.of() : List.of(sentinel.split(","));
     }
 
     /** Returns the delay before a crashed node is restarted, or null to leave it down. */
@@ -204,10 +204,7 @@ public final class DeploymentOptions extends CommonOptions {
         reject(port < FREE_PORTS, "--port=" + port + " must be at least 0");
         reject(sentinelPort < FREE_PORTS, "--sentinel-port=" + sentinelPort + " must be at least 0");
         reject(restartSeconds != null && restartSeconds < 1, "--restart=" + restartSeconds + " must be at least 1");
-        getConfig()
-                .forEach((name, value) -> reject(
-                        DEDICATED_OPTIONS.containsKey(name),
-                        "--config=" + name + "=" + value + " is not supported; use " + DEDICATED_OPTIONS.get(name)));
+        getConfig().forEach(this::checkParameter);
         super.checkCombination();
         requireSentinelFor("--sentinel-config");
         reject(
@@ -220,6 +217,15 @@ public final class DeploymentOptions extends CommonOptions {
                 managedFailover != null && mode() == DeploymentMode.STANDALONE && getReplicas() == 0,
                 "--managed-failover needs a replica to promote; add --replicas 1");
         reject(tls && (twemproxy != null || predixy != null), "--tls cannot be combined with --twemproxy or --predixy");
+    }
+
+    /** With files, a single secret may be what production passes on its command line. */
+    private void checkParameter(String name, String value) {
+        String flag = DEDICATED_OPTIONS.get(name);
+        boolean isSecret = "--password".equals(flag);
+        reject(
+                flag != null && !(isSecret && (isGiven("--config-file") || isGiven("--acl-file"))),
+                "--config=" + name + "=" + (isSecret ? "***" : value) + " is not supported; use " + flag);
     }
 
     /**

@@ -22,7 +22,8 @@ final class ShapeOptions extends CommonOptions {
             arity = "0..1",
             preprocessor = MasterNames.class,
             order = 13,
-            description = "Use Sentinel, with one master per comma-separated name (default: mymaster).")
+            description = "Use Sentinel, with one master per comma-separated name (default: those of a sentinel.conf in"
+                    + " --config-file, or else mymaster).")
     private boolean sentinel;
 
     private List<String> names = List.of();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.clusterjar.ClusterjarException;
 import io.clusterjar.DeploymentSpec;
+import io.clusterjar.cli.deployment.FlagNames;
 import io.clusterjar.cli.support.CommandException;
 import io.clusterjar.cli.support.Context;
 import io.clusterjar.cli.support.Text;
@@ -151,9 +152,9 @@ public final class SimulateCommand implements Callable<Integer> {
             return replay == null ? sweep(simulation, spec) : replay(simulation, replay);
         } catch (IllegalArgumentException | UncheckedIOException e) {
             // The simulation API validates its settings, some of them only when the first run starts.
-            throw new UsageException(String.valueOf(e.getMessage()));
+            throw new UsageException(FlagNames.in(String.valueOf(e.getMessage())));
         } catch (ClusterjarException e) {
-            throw new CommandException(String.valueOf(e.getMessage()));
+            throw new CommandException(FlagNames.in(String.valueOf(e.getMessage())));
         }
     }
 

@@ -8,6 +8,7 @@ import io.clusterjar.ServerNode;
 import io.clusterjar.cli.api.Json;
 import io.clusterjar.cli.api.StateFile;
 import io.clusterjar.cli.deployment.AddressListing;
+import io.clusterjar.cli.deployment.FlagNames;
 import io.clusterjar.cli.support.Table;
 import io.clusterjar.cli.support.Text;
 import io.clusterjar.control.ControlServer;
@@ -25,7 +26,9 @@ record Announcement(RedisDeployment deployment, ControlServer server, StateFile 
 
     /** Prints the addresses. The token appears only in the console's URL. */
     void print(PrintStream out, boolean console) {
-        deployment.overriddenDirectives().forEach(directive -> out.println("Not applied: " + Text.line(directive)));
+        for (String directive : deployment.overriddenDirectives()) {
+            out.println("Not applied: " + Text.line(FlagNames.in(directive)));
+        }
         Table servers = new Table();
         for (ServerNode node : AddressListing.servers(deployment)) {
             servers.row(node.name(), node.address(), node instanceof ProxyNode ? "proxy" : AddressListing.role(node));
