@@ -23,7 +23,7 @@ final class UnsupportedParameters {
         reject(
                 "embedded nodes listen on TCP ports only; clusterjar-server supports Unix sockets",
                 ConfigKey.UNIXSOCKET);
-        reject("outgoing connections use the listening address", ConfigKey.BIND_SOURCE_ADDR);
+        reject("only clusterjar-server binds its outgoing connections", ConfigKey.BIND_SOURCE_ADDR);
         reject("socket marks are not supported", ConfigKey.SOCKET_MARK_ID);
         reject(PROCESS, ConfigKey.DAEMONIZE, ConfigKey.PIDFILE);
         reject("use directory(..) or --directory", ConfigKey.DIR);
@@ -84,7 +84,6 @@ final class UnsupportedParameters {
                 ConfigKey.IGNORE_WARNINGS);
         ignore("a node that is loading always replies to clients", ConfigKey.LOADING_PROCESS_EVENTS_INTERVAL_BYTES);
         ignore("every payload is always validated", ConfigKey.SANITIZE_DUMP_PAYLOAD);
-        ignore("a replica never keeps the RDB file of a full synchronisation", ConfigKey.RDB_DEL_SYNC_FILES);
         classifyAddedParameters();
     }
 

@@ -107,7 +107,7 @@ public final class Dataset {
         return keyUsage;
     }
 
-    Persistence persistence() {
+    public Persistence persistence() {
         return persistence;
     }
 

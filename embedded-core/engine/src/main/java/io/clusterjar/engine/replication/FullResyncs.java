@@ -163,6 +163,9 @@ final class FullResyncs {
         pending = null;
         try (RdbSpool rdb = done.rdb) {
             if (failure == null) {
+                if (usesDisk(done.links)) {
+                    dataset.persistence().onDiskSync(rdb.lengthBytes() <= RdbSpool.MAX_IN_MEMORY_BYTES);
+                }
                 if (!done.announced) {
                     sendFullResyncReply(done.links, done.offset);
                 }
@@ -177,6 +180,15 @@ final class FullResyncs {
                 reject(done.links, failure);
             }
         }
+    }
+
+    private boolean usesDisk(List<ReplicaLink> links) {
+        for (ReplicaLink link : links) {
+            if (!replication.replicas().isDiskless(link)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Closes the connections after {@code +FULLRESYNC}, as Valkey does when its snapshot process fails. */

@@ -388,6 +388,23 @@ public final class RdbPersistence implements Persistence, ConfigListener, Snapsh
         }
     }
 
+    /**
+     * Saves the data, because Redis sends its RDB file and keeps it. A node that loads an AOF instead has no use for
+     * that file.
+     */
+    @Override
+    public void onDiskSync(boolean isSmall) {
+        boolean isDeleted = config.flag(ConfigKey.RDB_DEL_SYNC_FILES) && config.savePoints().length == 0;
+        if (isDeleted || config.flag(ConfigKey.APPENDONLY) || config.protectsData()) {
+            return;
+        }
+        if (isSmall && canStart()) {
+            save();
+        } else {
+            implicitSavePending = true; // it starts when the snapshot writer reports that it is idle
+        }
+    }
+
     private void retryImplicitSave() {
         if (role.isReplica()) {
             onFullSync();
