@@ -18,6 +18,7 @@ import io.clusterjar.runtime.tls.LoadedCertificates;
 import io.clusterjar.runtime.virtualnet.SkipPolicy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class NodeHost implements SocketOwner {
     private final Timers timers;
     private final RandomSource random;
     private final HostNet net;
+    private @Nullable InetAddress sourceAddress;
     private final FaultyMemory memory;
     private final Set<OwnedStream> streams = new LinkedHashSet<>();
     /** Events queued while the node is suspended. Tests replace it with a queue that cannot grow. */
@@ -199,6 +201,16 @@ public final class NodeHost implements SocketOwner {
     @Override
     public @Nullable NameResolver names() {
         return runtime.isProduction() ? runtime.names() : null;
+    }
+
+    @Override
+    public @Nullable InetAddress sourceAddress() {
+        return sourceAddress;
+    }
+
+    /** Sets the local address of new outgoing sockets. Null lets the operating system select it. */
+    public void sourceAddress(@Nullable InetAddress address) {
+        sourceAddress = address;
     }
 
     NodeRuntime runtime() {

@@ -16,6 +16,7 @@ import io.clusterjar.runtime.os.ConfigFiles;
 import io.clusterjar.runtime.os.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -41,6 +42,7 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
 
     /** Parameters that this launcher implements, although a node ignores them. */
     private static final Set<String> LAUNCHER_PARAMETERS = Set.of(
+            "bind-source-addr",
             "daemonize",
             "pidfile",
             "logfile",
@@ -156,6 +158,8 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
         runtime.atSafepoint(() -> {
             NodeHost nodeHost = runtime.createHost("node");
             host = nodeHost;
+            config.onChange(ConfigKey.BIND_SOURCE_ADDR, () -> applySourceAddress(nodeHost));
+            applySourceAddress(nodeHost);
             NodePorts ports = new NodePorts(
                     nodeHost.clock(), nodeHost.timers(), nodeHost.random(), nodeHost.net(), files, nodeHost.memory());
             createInstance(nodeHost, ports, new Address(ClientListeners.ownHost(config), port));
@@ -172,6 +176,12 @@ abstract class ServerRunner implements ProcessControl, FaultyDisk.Owner, AutoClo
 
     /** Handles a shutdown signal on the node's thread. Returns false if the server keeps running. */
     abstract boolean onSignal(boolean interrupt);
+
+    /** As in Redis, a name that does not resolve leaves the choice to the operating system. */
+    private void applySourceAddress(NodeHost nodeHost) {
+        String source = config.text(ConfigKey.BIND_SOURCE_ADDR);
+        nodeHost.sourceAddress(source.isEmpty() ? null : new InetSocketAddress(source, 0).getAddress());
+    }
 
     private void applyLogLevel() {
         log.setMinLevel(config.integer(ConfigKey.LOGLEVEL));

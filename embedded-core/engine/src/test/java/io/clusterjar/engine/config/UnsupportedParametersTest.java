@@ -33,6 +33,7 @@ class UnsupportedParametersTest {
 
     /** Parameters that only the standalone server uses. They have no effect on embedded nodes. */
     private static final Set<ConfigKey> PROCESS_ONLY = Set.of(
+            ConfigKey.BIND_SOURCE_ADDR,
             ConfigKey.DIR,
             ConfigKey.UNIXSOCKET,
             ConfigKey.UNIXSOCKETPERM,

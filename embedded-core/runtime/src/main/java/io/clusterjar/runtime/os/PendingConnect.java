@@ -2,7 +2,6 @@ package io.clusterjar.runtime.os;
 
 import io.clusterjar.engine.port.net.CloseCause;
 import io.clusterjar.engine.port.time.Timers;
-import io.clusterjar.runtime.tcp.Poller;
 import io.clusterjar.runtime.tcp.TcpConnection;
 import io.clusterjar.runtime.virtualnet.NetworkLoop;
 import java.io.ByteArrayOutputStream;
@@ -65,14 +64,14 @@ final class PendingConnect {
 
     /** Opens the socket and queues the buffered data. Returns null if the connect fails immediately. */
     @Nullable
-    TcpConnection connect(Poller poller, int port, TcpConnection.Handler handler) {
+    TcpConnection connect(SocketOwner owner, int port, TcpConnection.Handler handler) {
         if (host == null) {
             return null;
         }
         InetSocketAddress target = new InetSocketAddress(host, port);
         startNs = System.nanoTime();
         try {
-            TcpConnection connection = TcpConnection.connect(poller, target, handler);
+            TcpConnection connection = TcpConnection.connect(owner.poller(), owner.sourceAddress(), target, handler);
             connection.write(buffered.toByteArray(), 0, buffered.size());
             buffered.reset();
             return connection;

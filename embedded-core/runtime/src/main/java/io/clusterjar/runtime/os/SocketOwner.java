@@ -2,6 +2,7 @@ package io.clusterjar.runtime.os;
 
 import io.clusterjar.runtime.tcp.Poller;
 import io.clusterjar.runtime.virtualnet.StreamOwner;
+import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /** A node as seen by its real sockets. Used on its loop or at a safepoint. */
@@ -15,6 +16,10 @@ public interface SocketOwner extends StreamOwner {
     /** Returns the resolver for outgoing connections, or null if the loop resolves names itself, as Redis does. */
     @Nullable
     NameResolver names();
+
+    /** Returns the local address of outgoing connections, or null to let the operating system select it. */
+    @Nullable
+    InetAddress sourceAddress();
 
     boolean isAlive();
 

@@ -156,7 +156,7 @@ public final class SocketStream extends AbstractStream implements TcpConnection.
         if (!refused && !pendingConnect.resolve(host.names(), remote().host(), this::connectIfLinkUp)) {
             return;
         }
-        connection = refused ? null : pendingConnect.connect(host.poller(), remote().port(), this);
+        connection = refused ? null : pendingConnect.connect(host, remote().port(), this);
         if (connection == null) {
             host.deliver(() -> terminate(CloseCause.REFUSED));
         } else {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
@@ -85,8 +86,10 @@ public final class TcpConnection implements Poller.ChannelHandler {
         return new TcpConnection(poller, channel, false, handler);
     }
 
-    public static TcpConnection connect(Poller poller, InetSocketAddress to, Handler handler) throws IOException {
-        SocketChannel channel = SocketChannel.open();
+    /** Starts connecting, from the local address {@code from} if that is possible. */
+    public static TcpConnection connect(Poller poller, @Nullable InetAddress from, InetSocketAddress to, Handler handler)
+            throws IOException {
+        SocketChannel channel = SourceSockets.open(from, to);
         try {
             channel.configureBlocking(false);
             channel.connect(to);
