@@ -7,6 +7,8 @@ import io.clusterjar.engine.util.LazyLogger;
 import io.clusterjar.internal.deployment.Deployment;
 import io.clusterjar.internal.deployment.Server;
 import io.clusterjar.internal.launch.NodeDefinition;
+import io.clusterjar.internal.settings.FileLookup;
+import io.clusterjar.internal.settings.UserFile;
 import io.clusterjar.runtime.os.ConfigFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,7 +93,8 @@ public final class Predixy extends ProxySpec {
     }
 
     /**
-     * Reads a {@code predixy.conf}. An {@code Include} is relative to the file that contains it.
+     * Reads a {@code predixy.conf}. An {@code Include} is relative to the file that contains it. For an absolute path, a
+     * copy beside the file takes precedence.
      *
      * @throws IllegalArgumentException if the configuration is invalid
      * @throws java.io.UncheckedIOException if a file cannot be read
@@ -101,8 +104,17 @@ public final class Predixy extends ProxySpec {
         PredixyConfig parsed = PredixyConfig.of(
                 ConfigFiles.read(predixyConf),
                 (including, name) -> ConfigFiles.read(
-                        predixyConf.getFileSystem().getPath(including).resolveSibling(name)));
+                        included(predixyConf, predixyConf.getFileSystem().getPath(including), name)));
         return new Predixy(deployment -> withBackends(deployment, parsed));
+    }
+
+    private static Path included(Path root, Path including, String name) {
+        List<UserFile> found = name.startsWith("/") || root.getFileSystem().getPath(name).isAbsolute()
+                ? new FileLookup(UserFile.of(root), true).find(UserFile.of(including), name)
+                : List.of();
+        return found.size() == 1
+                ? Objects.requireNonNull(found.get(0).localPath(), "a path has a local path")
+                : including.resolveSibling(name);
     }
 
     /** Parses the text of a {@code predixy.conf}, like {@link #config(Path)}. The text cannot include files. */
