@@ -33,6 +33,13 @@ public final class SentinelDirectives {
     private final SentinelState state;
     private final InstanceRegistry registry;
 
+    /** The factory of the exception for an invalid line. */
+    @FunctionalInterface
+    public interface Refusal {
+        /** Returns the exception for the line at {@code index} and Redis' error text. */
+        RuntimeException of(int index, String reason);
+    }
+
     SentinelDirectives(SentinelState state, InstanceRegistry registry) {
         this.state = state;
         this.registry = registry;
@@ -45,31 +52,40 @@ public final class SentinelDirectives {
      * @throws IllegalArgumentException with Redis' error text and the invalid line
      */
     public void read(List<List<String>> lines) {
+        read(lines, new Refusal() {
+            @Override
+            public RuntimeException of(int index, String reason) {
+                return new IllegalArgumentException(
+                        "sentinel " + ConfigSource.readable(String.join(" ", lines.get(index))) + ": " + reason);
+            }
+        });
+    }
+
+    /** Applies directives, and throws the exception of {@code refusal} for an invalid one. */
+    public void read(List<List<String>> lines, Refusal refusal) {
         for (int pass = 0; pass < 3; pass++) {
-            for (List<String> line : lines) {
+            for (int i = 0; i < lines.size(); i++) {
+                List<String> line = lines.get(i);
                 String name = line.isEmpty() ? "" : line.get(0).toLowerCase(Locale.ROOT);
                 int linePass = name.equals("monitor") ? 1 : GLOBAL_OPTIONS.contains(name) ? 0 : 2;
-                if (linePass == pass) {
-                    read(line, name);
+                String error = linePass == pass ? apply(line, name) : "";
+                if (!error.isEmpty()) {
+                    throw refusal.of(i, error);
                 }
             }
         }
     }
 
-    private void read(List<String> args, String name) {
-        String error;
+    /** Returns Redis' error text, or an empty string on success. */
+    private String apply(List<String> args, String name) {
         try {
-            error = switch (args.size()) {
+            return switch (args.size()) {
                 case 2 -> readGlobal(name, args.get(1));
                 case 3, 4, 5 -> readMasterDirective(args, name);
                 default -> unknown();
             };
         } catch (InvalidInstanceException e) {
-            error = e.text();
-        }
-        if (!error.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "sentinel " + ConfigSource.readable(String.join(" ", args)) + ": " + error);
+            return e.text();
         }
     }
 
