@@ -31,10 +31,12 @@ public final class LostWrites extends AbstractList<LostWrite> implements RandomA
     }
 
     /**
-     * Returns false if further writes may have been lost: the recording has overflowed, a node has taken its data from
-     * a server outside the deployment, or a part of the cluster is outside it. The listed writes are lost in any case.
+     * Returns false if further writes may have been lost: data was discarded that had writes which no longer fit in the
+     * recording, a node has taken its data from a server outside the deployment, or a part of the cluster is outside
+     * it. The listed writes are lost in any case.
      *
-     * <p>The list is also incomplete once a replica has skipped or accepted more than 1,024 runs of writes.
+     * <p>The list is also incomplete once a replica has skipped or accepted more than 1,024 runs of writes, and
+     * if the recording has overflowed and a slot migration was rolled back or has overwritten a key.
      */
     public boolean isComplete() {
         return complete;

@@ -1,5 +1,7 @@
 package io.clusterjar;
 
+import io.clusterjar.access.Handles;
+import io.clusterjar.internal.findings.Findings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -119,7 +121,7 @@ class TrafficAndWriteCountsTest {
             master.execute("SET", "b", value);
         }
 
-        assertThat(cluster.lostWrites().isComplete()).isFalse();
+        assertThat(Findings.of(Handles.deployment(cluster)).orElseThrow().evictedRequests()).isPositive();
         assertThat(cluster.writeCounts()).extracting(WriteCounts::acknowledged).containsExactly(12_000L);
     }
 

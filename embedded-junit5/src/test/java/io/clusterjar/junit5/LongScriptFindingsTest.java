@@ -45,7 +45,7 @@ class LongScriptFindingsTest {
 
     private static List<String> duplicates(RedisDeployment redis) {
         Findings findings = Findings.of(Handles.deployment(redis)).orElseThrow();
-        assertThat(findings.complete()).isFalse();
+        assertThat(findings.hasEvictedWrites()).isTrue();
         return findings.duplicates().stream()
                 .map(duplicate -> duplicate.first().summary() + " x" + duplicate.executions())
                 .toList();
@@ -89,7 +89,7 @@ class LongScriptFindingsTest {
             assertThat(jedis.get("{n}")).isEqualTo(String.valueOf(executions * WRITES));
         }
         assertThat(report(cluster))
-                .contains("1 command was executed " + times + ":\n  EVAL {n}  from", "can be missing too");
+                .contains("1 command was executed " + times + ":\n  EVAL {n}  from", "executed twice can be missing");
     }
 
     @Test

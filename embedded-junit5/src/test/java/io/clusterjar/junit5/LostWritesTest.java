@@ -16,7 +16,6 @@ import io.clusterjar.internal.findings.Findings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -130,18 +129,6 @@ class LostWritesTest {
         assertThat(findings.duplicates()).hasSize(1);
         assertThat(findings.errors()).hasSize(1);
         assertThat(findings.toString()).contains("masterauth").doesNotContain("hunter2");
-    }
-
-    @Test
-    @RedisStandalone
-    void shouldBeIncompleteWhenTheRecordingOverflows(EmbeddedRedis redis) {
-        try (Jedis jedis = connect(redis.initialMaster());
-                Pipeline pipeline = jedis.pipelined()) {
-            for (int i = 0; i < 12_000; i++) {
-                pipeline.set("k", "v".repeat(200));
-            }
-        }
-        assertThat(redis.lostWrites().isComplete()).isFalse();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.clusterjar.internal.findings;
 
+import io.clusterjar.engine.recording.Position;
+import java.util.Objects;
 import io.clusterjar.check.LossContract;
 import io.clusterjar.engine.config.ConfigKey;
 import io.clusterjar.engine.config.ServerConfig;
@@ -34,6 +36,7 @@ final class Analysis {
     private final Launcher launcher;
     private final RequestRecording recording;
     private final List<RecordedRequest> requests;
+    private final Holders holders;
     private final LossSearch search;
     /** The start of the timeline in base time. */
     private final long startNs;
@@ -48,7 +51,8 @@ final class Analysis {
         startNs = recording.nowNs() - launcher.recorder().sinceStartNs();
         RecordReader records = recording.read(all);
         requests = records.requests();
-        search = new LossSearch(recording, new Holders(deployment, recording), records.moves());
+        holders = new Holders(deployment, recording);
+        search = new LossSearch(recording, holders, records.moves());
     }
 
     /** Finds the lost writes and the errors and, if {@code all} is set, everything else. */
@@ -76,6 +80,7 @@ final class Analysis {
                         .map(request -> ClientRequest.of(request, startNs))
                         .toList(),
                 isComplete(),
+                recording.evictedWrites() > 0,
                 recording.evictedRequests());
     }
 
@@ -179,10 +184,12 @@ final class Analysis {
     }
 
     private boolean isComplete() {
-        return recording.evictedWrites() == 0
-                && recording.horizonNs() == Long.MIN_VALUE
-                && !search.hasUnknownData()
-                && undecided.stream().noneMatch(RecordedRequest::isAcknowledgedWrite);
+        List<Position> open = undecided.stream()
+                .filter(RecordedRequest::isAcknowledgedWrite)
+                .map(write -> Objects.requireNonNull(write.position()))
+                .toList();
+        boolean allDecided = open.isEmpty() && recording.evictedWrites() == 0 && recording.horizonNs() == Long.MIN_VALUE;
+        return !search.hasUnknownData() && (allDecided || EvictedLosses.areRuledOut(recording, holders, open));
     }
 
     private long lastRecoveryNs(long atNs) {

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param errors the most frequent first
  * @param requests oldest first
  * @param complete false if further writes may have been lost
+ * @param hasEvictedWrites true if duplicates and late writes may be missing
  * @param evictedRequests the number of requests that no longer fit in the recording
  */
 public record Findings(
@@ -21,11 +22,12 @@ public record Findings(
         List<ErrorGroup> errors,
         List<ClientRequest> requests,
         boolean complete,
+        boolean hasEvictedWrites,
         long evictedRequests) {
     /** The note for a list of lost writes that is not complete. */
     public static final String INCOMPLETE =
-            "The list of lost writes is incomplete: the recording has overflowed, or a server outside the deployment"
-                    + " has held data.";
+            "The list of lost writes is incomplete: writes that no longer fit in the recording may have been lost, or a"
+                    + " server outside the deployment has held data.";
 
     /** Analyses a deployment, which may be closed. Returns empty if its requests are not recorded. */
     public static Optional<Findings> of(Deployment deployment) {

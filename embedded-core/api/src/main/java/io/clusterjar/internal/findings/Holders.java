@@ -53,6 +53,11 @@ final class Holders {
             return openSlots.get(slot);
         }
 
+        private boolean hasKeysIn(int slot) {
+            return node.redisNode().data().dataset().databases().all().stream()
+                    .anyMatch(database -> database.countInSlot(slot) > 0);
+        }
+
         boolean isRunning() {
             return online && node.state() != ManagedNode.State.DOWN;
         }
@@ -163,6 +168,24 @@ final class Holders {
         }
         Holder successor = successor(top, slot);
         return successor == null ? top == holder || !top.online : !successor.online;
+    }
+
+    /** Returns true if a master may have keys in a slot that has passed to another shard. */
+    boolean hasStrandedKeys(Holder holder) {
+        if (!holder.status.master() || holder.deposed) {
+            return false;
+        }
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            Holder owner = owners[slot];
+            if (owner != null
+                    && owner != holder
+                    && !owner.isOpen(slot)
+                    && !holder.isOpen(slot)
+                    && (holder.isRunning() ? holder.hasKeysIn(slot) : holder.slots.get(slot))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the node that has replaced a master that does not know it yet, or null. */

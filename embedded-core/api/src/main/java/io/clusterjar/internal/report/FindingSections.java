@@ -38,6 +38,9 @@ public final class FindingSections {
         if (!findings.complete()) {
             String note = Findings.INCOMPLETE + " Commands that were executed twice can be missing too.";
             sections.add(new Section(note, "the findings are incomplete", List.of()));
+        } else if (findings.hasEvictedWrites()) {
+            String note = "The recording has overflowed. Commands that were executed twice can be missing.";
+            sections.add(new Section(note, "the findings are incomplete", List.of()));
         }
         addDuplicates(sections, findings, false);
         addDuplicates(sections, findings, true);

@@ -121,7 +121,8 @@ public final class RequestRecorder {
 
     /** Called before a write command runs. */
     void beforeWrite(Request request) {
-        if (!request.client().unrecorded && request.client().kind() != Caller.Kind.MASTER) {
+        boolean needsKeys = !request.client().unrecorded || request.command().has(CommandFlag.ASKING);
+        if (needsKeys && request.client().kind() != Caller.Kind.MASTER) {
             keysOwner = null;
             keys.before(request.command().spec(), request.args(), databaseOf(request), env.nowMs());
         }
@@ -182,7 +183,7 @@ public final class RequestRecorder {
         ReplyProgress progress = progressOf(client);
         if (flags != 0 && clusterEnabled && command != null && command.has(CommandFlag.ASKING)) {
             Stream stream = client.stream();
-            node.addImport(stream == null ? "" : stream.peerEndpoint(), args);
+            node.addImport(stream == null ? "" : stream.peerEndpoint(), args, keys);
             return;
         }
         if (progress == null) {

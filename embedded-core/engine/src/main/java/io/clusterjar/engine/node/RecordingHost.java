@@ -1,5 +1,7 @@
 package io.clusterjar.engine.node;
 
+import io.clusterjar.engine.slot.Slots;
+import java.util.stream.IntStream;
 import io.clusterjar.engine.cluster.ClusterAgent;
 import io.clusterjar.engine.cluster.gossip.ClusterState;
 import io.clusterjar.engine.cluster.gossip.KnownNode;
@@ -185,6 +187,11 @@ final class RecordingHost implements ReplicationSource {
             }
         }
         recorder.history().onSlotsReleased(released);
+        if (state.myself().slots().isEmpty()
+                && IntStream.range(0, Slots.COUNT)
+                        .allMatch(slot -> recorder.isExported(slot) || (ownSlots.get(slot) ? released.get(slot) : isEmpty(slot)))) {
+            recorder.addDrained();
+        }
     }
 
     private boolean isEmpty(int slot) {

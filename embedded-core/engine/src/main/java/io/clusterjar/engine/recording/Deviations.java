@@ -63,6 +63,15 @@ public final class Deviations {
         return null;
     }
 
+    boolean overlap(EvictedWrites.Span span) {
+        for (Range range = last; range != null; range = range.earlier) {
+            if (range.term == span.term() && range.fromMark < span.lastMark() && span.firstMark() <= range.toMark) {
+                return true;
+            }
+        }
+        return overflowed;
+    }
+
     boolean hasLocalWrites() {
         for (Range range = last; range != null; range = range.earlier) {
             if (range.term == Position.LOCAL_TERM) {

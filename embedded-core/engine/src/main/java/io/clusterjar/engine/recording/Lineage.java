@@ -123,6 +123,14 @@ public final class Lineage {
                 : contains(data, write) && deviations.replicaOf(write, keyHash) == null;
     }
 
+    /** Returns true if the data is known to have every change of a span. */
+    public boolean holdsAll(Position data, EvictedWrites.Span span) {
+        return span.term() > 0
+                && covers(span.term())
+                && contains(data, new Position(span.term(), span.lastMark()))
+                && !data.deviations().overlap(span);
+    }
+
     /** Returns when a node first became a master of the write's data set without it, or {@link Long#MAX_VALUE}. */
     public synchronized long supersededNs(Position write, long keyHash) {
         Term own = term(write.term());
@@ -158,6 +166,14 @@ public final class Lineage {
 
     synchronized void add(Handover handover) {
         addBounded(handovers, handover, MAX_HANDOVERS);
+    }
+
+    /** Forgets that a node replaced a master, because it follows that master again in the same term. */
+    synchronized void revokePromotion(String node, Term followed) {
+        handovers.removeIf(handover -> handover.kind() == Handover.Kind.FORCED
+                && handover.successor().equals(node)
+                && handover.master().equals(followed.node)
+                && handover.lastTerm() >= followed.number);
     }
 
     /** Returns the latest handovers, oldest first. */

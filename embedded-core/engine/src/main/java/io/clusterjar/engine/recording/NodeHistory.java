@@ -150,6 +150,9 @@ public final class NodeHistory implements DataHistory {
     private void follow(@Nullable Term masterTerm) {
         term = masterTerm == null ? 0 : masterTerm.number();
         fixed = masterTerm == null ? Position.UNKNOWN : null;
+        if (masterTerm != null && !recorder.clusterRole().isInCluster()) {
+            lineage.revokePromotion(node, masterTerm);
+        }
         uncounted = 0;
         authoritative = false;
     }
@@ -428,12 +431,14 @@ public final class NodeHistory implements DataHistory {
 
     @Override
     public void onKeyReturned(byte[] key) {
+        recording.evicted().setInconclusive();
         recorder.addKeyMove(Move.Kind.KEY_IMPORTED, key, 0, key.length, Position.UNKNOWN);
     }
 
     @Override
     public void onSlotsExported(SlotSet slots) {
         recorder.clusterRole().onMigrating(slots);
+        recorder.setExported(slots);
         recording.addExport(slots, position());
     }
 

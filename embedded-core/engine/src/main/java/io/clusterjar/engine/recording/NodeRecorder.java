@@ -1,5 +1,6 @@
 package io.clusterjar.engine.recording;
 
+import io.clusterjar.engine.slot.SlotSet;
 import io.clusterjar.engine.command.CommandSpec;
 import io.clusterjar.engine.command.KeyFinder;
 import io.clusterjar.engine.port.net.UndeliveredBytes;
@@ -47,6 +48,7 @@ public final class NodeRecorder {
 
     private int lastConnection;
     private boolean feedsOutsideReplica;
+    private @Nullable SlotSet exportedSlots;
 
     /** The context of the current write. */
     private int database;
@@ -235,6 +237,7 @@ public final class NodeRecorder {
             mark = local ? history.advanceLocally() : history.advance();
             from.lastWriteEndBytes = replyEndBytes;
             from.lastWriteNs = atNs;
+            exportedSlots = null;
             count(from, flags);
         } else if ((flags & (IN_TRANSACTION | IN_SCRIPT)) != 0) {
             from.nestedWrites++;
@@ -322,10 +325,27 @@ public final class NodeRecorder {
     // ---- migration
 
     /** Records that {@code RESTORE-ASKING} has stored a key that the given endpoint sent. */
-    public void addImport(String sourceEndpoint, Args args) {
+    public void addImport(String sourceEndpoint, Args args, WrittenKeys keys) {
+        if (keys.count() == 0 || keys.ttlBeforeMs(0) != KeyChange.ABSENT) {
+            recording.evicted().setInconclusive();
+        }
         NodeRecorder source = recording.find(sourceEndpoint);
         Position from = source == null ? Position.UNKNOWN : source.history.exported();
         addKeyMove(Move.Kind.KEY_IMPORTED, args.buffer(), args.offset(1), args.length(1), from);
+    }
+
+    void setExported(SlotSet slots) {
+        exportedSlots = new SlotSet(slots);
+    }
+
+    /** Returns true if an atomic migration has sent all data of the slot, and no client has written since. */
+    public boolean isExported(int slot) {
+        return exportedSlots != null && exportedSlots.get(slot);
+    }
+
+    /** Records that migrations have taken all slots and keys of this node, whose data thus no longer matters. */
+    public void addDrained() {
+        recording.evicted().addDrained(node, history.position());
     }
 
     void addKeyMove(Move.Kind kind, byte[] buffer, int offset, int length, Position from) {
@@ -336,6 +356,11 @@ public final class NodeRecorder {
     void addMove(Move.Kind kind, int firstSlot, int lastSlot, long keyHash, Position from) {
         if (kind != Move.Kind.SLOTS_RELEASED) { // a master that releases its last slot may be a replica by now
             history.advance();
+        }
+        if (kind == Move.Kind.KEY_IMPORTED || kind == Move.Kind.SLOTS_IMPORTED) {
+            recording.evicted().addImport(history.position());
+        } else if (kind == Move.Kind.KEY_DROPPED || kind == Move.Kind.SLOTS_DELETED && !isExported(firstSlot)) {
+            recording.evicted().setInconclusive();
         }
         writes.append(new Move(
                 kind,

@@ -43,9 +43,10 @@ public final class RequestRecording {
     private final Predicate<String> isServer;
     private final Lineage lineage = new Lineage();
     private final ErrorTally errors = new ErrorTally();
-    private final ChunkPool writes = new ChunkPool(WRITE_CHUNKS);
-    private final ChunkPool others = new ChunkPool(OTHER_CHUNKS);
-    private final ChunkPool outlines = new ChunkPool(OUTLINE_CHUNKS);
+    private final EvictedWrites evicted = new EvictedWrites();
+    private final ChunkPool writes = new ChunkPool(WRITE_CHUNKS, evicted);
+    private final ChunkPool others = new ChunkPool(OTHER_CHUNKS, null);
+    private final ChunkPool outlines = new ChunkPool(OUTLINE_CHUNKS, null);
     private final Map<String, NodeRecorder> nodes = new LinkedHashMap<>();
     private final List<CommandSpec> commands = new ArrayList<>();
     private final Map<String, Integer> commandIndexes = new HashMap<>();
@@ -269,6 +270,10 @@ public final class RequestRecording {
         return Math.max(forgottenReplyNs, writes.evictedMoveNs());
     }
 
+    public EvictedWrites evicted() {
+        return evicted;
+    }
+
     public long evictedWrites() {
         return writes.evictedRequests();
     }
@@ -281,6 +286,7 @@ public final class RequestRecording {
     public synchronized void clear() {
         nodes.values().forEach(NodeRecorder::clear);
         writes.clear();
+        evicted.clear();
         others.clear();
         outlines.clear();
         errors.clear();
