@@ -349,7 +349,6 @@ public final class Launcher implements AutoCloseable {
             restoreClocks();
             recorder.clear();
             requests.pruneJournals();
-            requests.recordingSwitch().clear();
             MastersBeforeReset masters = MastersBeforeReset.of(nodes());
             nodes().stream().filter(node -> !node.isDown()).forEach(node -> node.instance()
                     .releaseMovedPorts());
@@ -367,6 +366,7 @@ public final class Launcher implements AutoCloseable {
             }
             resets.incrementAndGet();
             layout.form(nodes());
+            requests.recordingSwitch().clear(); // also forgets the role changes of the reset itself
             complete = layout.isComplete();
             data.onReset(nodes());
             nodes().forEach(ManagedNode::start);
