@@ -83,12 +83,11 @@ public final class Await {
      * Returns the conditions on the master of a key's slot. With Sentinel, use {@link #masterNamed}; this method
      * then treats {@code key} as a master name.
      *
-     * <p>With several standalone masters, this method uses the first running one, and logs one warning per deployment.
+     * <p>With several standalone masters, the wait throws a {@link ClusterjarException}. Use {@link #node} there.
      */
     public MasterAwait masterOf(String key) {
         Objects.requireNonNull(key, "key");
-        topology.warnIfKeyIsAmbiguous();
-        return new MasterAwait("master of key \"" + key + "\"", () -> topology.masterOrNull(key));
+        return new MasterAwait("master of key \"" + key + "\"", () -> topology.onlyMasterOrNull(key));
     }
 
     /**
@@ -108,15 +107,13 @@ public final class Await {
     /**
      * Returns the conditions on the master of a slot.
      *
-     * <p>With several masters outside a cluster, this method uses the first running one, or with Sentinel the first
-     * master name. It then logs one warning per deployment.
+     * <p>With several masters outside a cluster, the wait throws a {@link ClusterjarException}.
      *
      * @param slot 0 to 16383
      */
     public MasterAwait masterOfSlot(int slot) {
         ClusterTopology.checkSlot(slot);
-        topology.warnIfSlotIsAmbiguous();
-        return new MasterAwait("master of slot " + slot, () -> topology.masterOfSlotOrNull(slot));
+        return new MasterAwait("master of slot " + slot, () -> topology.onlyMasterOfSlotOrNull(slot));
     }
 
     /** Returns the conditions on one node. */

@@ -302,7 +302,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * epoch that claims the key's slot. A standalone deployment ignores the key. In a Sentinel deployment, {@code key}
      * is a master name.
      *
-     * <p>With several standalone masters, this method uses the first running one, and logs one warning per deployment.
+     * @throws ClusterjarException if a standalone deployment has several masters
      */
     public Optional<ClusterNode> findMasterOf(String key) {
         Optional<Server> master = internal.findMasterOf(Objects.requireNonNull(key, "key"));

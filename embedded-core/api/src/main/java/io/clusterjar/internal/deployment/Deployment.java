@@ -201,8 +201,7 @@ public final class Deployment {
     }
 
     public Optional<Server> findMasterOf(String key) {
-        topology.warnIfKeyIsAmbiguous();
-        return query(() -> Optional.ofNullable(topology.masterOrNull(key)));
+        return query(() -> Optional.ofNullable(topology.onlyMasterOrNull(key)));
     }
 
     /** Returns the running master of a slot, or empty if there is none. */

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class DeploymentTopology permits ClusterTopology, SentinelTopology, StandaloneTopology {
     final Deployment deployment;
-    private final AtomicBoolean warnedOfAmbiguity = new AtomicBoolean();
 
     DeploymentTopology(Deployment deployment) {
         this.deployment = deployment;
@@ -84,19 +83,14 @@ public abstract sealed class DeploymentTopology permits ClusterTopology, Sentine
     /** Throws if {@link #masterOrNull} would have to guess between independent masters. */
     public void requireKeyIdentifiesMaster() {}
 
-    /** Logs a warning if {@link #masterOrNull} has to guess between independent masters. */
-    public void warnIfKeyIsAmbiguous() {}
-
-    /** Logs a warning if {@link #masterOfSlotOrNull} has to guess between independent masters. */
-    public void warnIfSlotIsAmbiguous() {
-        warnIfKeyIsAmbiguous();
+    /** Works like {@link #masterOrNull}, but throws if it would have to guess. */
+    public @Nullable Server onlyMasterOrNull(String key) {
+        return masterOrNull(key);
     }
 
-    /** Logs only once for a deployment, because callers poll. */
-    final void warnOfAmbiguity(String message) {
-        if (warnedOfAmbiguity.compareAndSet(false, true)) {
-            LazyLogger.of(DeploymentTopology.class).log(Level.WARNING, deployment.name() + ": " + message);
-        }
+    /** Works like {@link #masterOfSlotOrNull}, but throws if it would have to guess. */
+    public @Nullable Server onlyMasterOfSlotOrNull(int slot) {
+        return masterOfSlotOrNull(slot);
     }
 
     /** Returns true if all running servers agree on the masters and the replicas are in sync. */

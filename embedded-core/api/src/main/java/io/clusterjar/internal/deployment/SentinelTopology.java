@@ -92,11 +92,12 @@ public final class SentinelTopology extends DeploymentTopology {
     }
 
     @Override
-    public void warnIfSlotIsAmbiguous() {
+    public @Nullable Server onlyMasterOfSlotOrNull(int slot) {
         if (names.size() > 1) {
-            warnOfAmbiguity("The master of a slot is ambiguous: the sentinels monitor " + names
-                    + ", so the first one is used. Use masterNamed(name)");
+            throw new ClusterjarException(
+                    "The master of a slot is ambiguous: the sentinels monitor " + names + ". Use masterNamed(name)");
         }
+        return masterOfSlotOrNull(slot);
     }
 
     @Override

@@ -57,21 +57,31 @@ public final class StandaloneTopology extends DeploymentTopology {
     @Override
     public void requireKeyIdentifiesMaster() {
         if (shape.masters() > 1) {
-            throw new ClusterjarException(ambiguity() + ". Select a node by its name");
+            throw ambiguity("the deployment has " + shape.masters() + " independent masters");
         }
     }
 
     @Override
-    public void warnIfKeyIsAmbiguous() {
-        if (shape.masters() > 1) {
-            warnOfAmbiguity(ambiguity()
-                    + ", so the first running one is used. Select a node with node(index) and use await().node(..)");
+    public @Nullable Server onlyMasterOrNull(String key) {
+        requireKeyIdentifiesMaster();
+        List<String> masters = deployment.runningNodes().stream()
+                .filter(Server::isMaster)
+                .map(Server::name)
+                .toList();
+        if (masters.size() > 1 && deployment.managedMaster() == null) {
+            throw ambiguity(masters + " are masters");
         }
+        return masterOrNull(key);
     }
 
-    private String ambiguity() {
-        return "The master of a key or slot is ambiguous: the deployment has " + shape.masters()
-                + " independent masters";
+    @Override
+    public @Nullable Server onlyMasterOfSlotOrNull(int slot) {
+        return onlyMasterOrNull("");
+    }
+
+    private static ClusterjarException ambiguity(String cause) {
+        return new ClusterjarException(
+                "The master of a key or slot is ambiguous: " + cause + ". Select a node by its name");
     }
 
     @Override

@@ -50,7 +50,7 @@ public sealed interface TopologyStrategy {
         return false;
     }
 
-    /** Throws if there are several standalone masters. An HTTP client would not see the Java API's warning. */
+    /** Throws if there are several standalone masters. */
     default void requireKeyIdentifiesMaster() {
         Handles.deployment(deployment()).topology().requireKeyIdentifiesMaster();
     }
